@@ -146,7 +146,7 @@ describe('AUTH_ISSUERS', () => {
   });
 });
 
-test('accepts the ends of a range', () => {
+test('a numeric setting accepts the ends of its range', () => {
   const env = {
     API_PORT: '65535',
     BODY_BYTES: '1024',

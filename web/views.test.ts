@@ -28,7 +28,7 @@ test.each([
 test.each([
   ['?county=48201&income=1#age=40&income=2', 'county=48201&age=40&income=2'],
   ['#id_token=secret&state=abc', ''],
-])('"%s" is read as "%s"', (link, state) => {
+])('the opened link "%s" gives the page state "%s"', (link, state) => {
   const { search, hash } = new URL(link, 'https://example.com/explore');
   expect(`${readOpenedLink(search, hash)}`).toBe(state);
 });
@@ -44,7 +44,7 @@ test.each([
   [{ isSignedIn: true, isShoppersOnly: true }, ['', 'plan=a', 'list=all&plan=a', 'view=files']],
   [{ isSignedIn: true, hasInsurance: false }, ['list=all&plan=a', 'view=files']],
   [{ isPublic: true, hasInsurance: false }, []],
-])('%j lets somebody see %j', (given, allowed) => {
+])('the visitor %j may open the links %j', (given, allowed) => {
   const visitor = { isPublished: false, isPublic: false, isSignedIn: false, isShoppersOnly: false, ...given };
   expect(links.filter((link) => maySee(views[findSection(parseQuery(link))].audience, visitor))).toEqual(
     allowed,

@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import { join } from 'node:path';
 import { describeFindings, takeTurns } from './bench/harness/turns.ts';
 
-test('the sides swap places in every turn, and keep their results', async () => {
+test('two benchmarked versions alternate in going first, and each keeps its own results', async () => {
   const order = [];
   const turns = await takeTurns(['own', 'other'], 2, async (side, turn) => {
     order.push(side);
@@ -30,7 +30,7 @@ test('the ratio is the median of the turns’ ratios, with their range', () => {
 test.each([
   [{ items: [{ premium: 2 }] }, 'a quote: /items/0/premium is 1 here, and 2 in main.'],
   [{ items: [{ premium: 1 }], total: 1 }, 'a quote: /total is missing here, and 1 in main.'],
-])('a report names the first difference from the answer %j', (other, difference) => {
+])('a benchmark a report names the first difference from the answer %j', (other, difference) => {
   const answers = new Map([['a quote', [{ items: [{ premium: 1 }] }, other]]]);
   const report = describeFindings({ measures: [], answers }, 'main');
   expect(report).toContain('Warning: 1 of 1 answers differ');

@@ -88,7 +88,7 @@ test.each([
   ['KILL', false],
   ['sigstop', false],
   ['KIL', true],
-])('kill %s: the signal is unknown: %p', (signal, isUnknown) => {
+])('kill reports the signal %s as unknown: %p', (signal, isUnknown) => {
   // There is no such part, also if an instance is running.
   const { code, err } = dev('kill', 'nothing', signal);
   expect([code, err.includes('There is no signal')]).toEqual([1, isUnknown]);

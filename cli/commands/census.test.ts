@@ -64,7 +64,7 @@ test('sends ages but no names, ids or dates of birth, and writes a workbook with
 test.each([
   [['--zip', '77004', '--employee', '75'], 'a percentage such as 75%'],
   [['--ichra', '400'], 'needs a header row with "ZIP code" or "County"'],
-])('explains what is wrong with %j', async (options, message) => {
+])('census explains what is wrong with the options %j', async (options, message) => {
   const { errors } = await run(...options);
   expect(errors).toContain(message);
   expect(errors).not.toContain('    at ');

@@ -45,7 +45,7 @@ async function quote(body) {
   return await (await published.fetch(request)).json();
 }
 
-test("each row is that client's own renewal, a bad row fails alone, and names stay here and stay text", async () => {
+test('renewals quotes each client, fails only bad rows, sends no names, and writes them as plain text', async () => {
   const { summary, errors, code } = await run([
     'Client,ZIP,Income,Previous income,DOBs,Current plan',
     '=1+1,77479,23700,,1/2/1981,98102TX0010002-05',

@@ -64,7 +64,7 @@ async function run(
 
 const whole = toDrugsJson([5, 7], [first, second]);
 
-test("joins an insurer's files, skips other plans and years, and says who has a list", async () => {
+test("a drug import joins an insurer's files, skips other plans and years, and says who has a list", async () => {
   const { code, written, output } = await run(
     {
       'a.json': toDrugsJson([5], [first, second, '33333TX0010001']),
@@ -143,15 +143,22 @@ test.each([
   [`${whole}\n<p>Error</p>`, 'drug 3 is cut off or is not valid JSON'],
   [whole.replace('[2027]', '["soon"]'), 'drug 1 has no readable years'],
   [whole.replace('"plans"', '"plan"'), 'drug 1 has no readable plans'],
-])('a damaged file costs only its insurer all new lists: %#', async (text, cause) => {
-  const files = { 'a.json': toDrugsJson([9], [first]), 'b.json': text, 'c.json': toDrugsJson([5], [other]) };
-  const { code, written, output } = await run(files);
-  expect([code, Object.keys(written)]).toEqual([1, ['22222 2027']]);
-  expect(output).toStartWith(`b.json: ${cause}.`);
-  expect(output).toContain('11111 Acme keeps its lists of 2026-10-01, because of the problem above.');
-});
+])(
+  "a damaged file blocks all new drug lists of its insurer, but no other insurer's: case %#",
+  async (text, cause) => {
+    const files = {
+      'a.json': toDrugsJson([9], [first]),
+      'b.json': text,
+      'c.json': toDrugsJson([5], [other]),
+    };
+    const { code, written, output } = await run(files);
+    expect([code, Object.keys(written)]).toEqual([1, ['22222 2027']]);
+    expect(output).toStartWith(`b.json: ${cause}.`);
+    expect(output).toContain('11111 Acme keeps its lists of 2026-10-01, because of the problem above.');
+  },
+);
 
-test("a file that breaks before it names an insurer may be anyone's", async () => {
+test('no drug list is stored if a file is cut off before it names its insurer', async () => {
   const { written } = await run({ 'a.json': whole, 'b.json': whole.slice(0, 30) });
   expect(written).toEqual({});
 });
@@ -167,7 +174,7 @@ const codes = [...commonGenerics, ...Array.from({ length: 2_500 }, (_, at) => at
 const plausible = toDrugsJson(codes, [first]);
 
 test.each([false, true])(
-  'an entry without a code makes only its own insurer partial (confirmed: %p)',
+  "a drug without a code marks only its own insurer's lists as partial (confirmed: %p)",
   async (confirmValues) => {
     const text = `${toDrugsJson(codes, [first, other]).slice(0, -1)},${toDrugsJson([0], [first]).slice(1).replace('"0"', 'null')}`;
     const { code, written, output } = await run({ 'a.json': text }, { confirmValues });
@@ -278,7 +285,7 @@ test.each([
   [index, "a is an insurer's index.json, which only links"],
   [insurerPlans, "a is an insurer's plans.json, which has neither"],
   ['[{"npi":"1234567893","plans":[]}]', "a is an insurer's providers.json"],
-])("an insurer's other files are named for what they are: %#", async (text, message) => {
+])("an insurer's file that is not a drug list is refused with what it is: case %#", async (text, message) => {
   await expect(sortFiles(write({ a: text }))).rejects.toThrow(message);
 });
 
@@ -306,7 +313,7 @@ test('rows without years need --year if their plan is stored for two', async () 
   });
 });
 
-test('lists that fit no stored plan are a failure', async () => {
+test('an import fails if no drug list belongs to a stored plan', async () => {
   const { code, output } = await run({ 'a.json': whole }, { plans: [] });
   expect([code, output]).toEqual([1, expect.stringContaining('No drug list is for a stored medical plan.')]);
 });

@@ -33,7 +33,7 @@ async function setUp() {
 }
 
 test.each(['strong', 'weak', 'none'])(
-  'with a %s entity tag, only a changed file is sent again',
+  'with a %s entity tag, only a changed file is downloaded again',
   async (etag) => {
     const { server, job, read, list } = await setUp();
     server.etag = etag;
@@ -92,7 +92,7 @@ test('a broken connection, 408 and 429 are retried, but a missing file is not', 
   expect(server.statuses.slice(1)).toEqual([408, 429, expect.any(Number), 404]);
 });
 
-test('attempts that get further are not counted', async () => {
+test('download attempts that make progress do not count toward the retry limit', async () => {
   const { server, job, read } = await setUp();
   server.faults.push(...Array(6).fill({ stallsAfter: 100 }), { status: 503 });
   await download({ ...job, onProgress: (bytes) => bytes <= 600 && server.disconnect() });
@@ -102,7 +102,7 @@ test('attempts that get further are not counted', async () => {
 test.each([
   [{ 'retry-after': '120' }],
   [{ 'retry-after': 'Thu, 01 Oct 2020 00:02:00 GMT', date: 'Thu, 01 Oct 2020 00:00:00 GMT' }],
-])('no request follows %j for two minutes', async (headers) => {
+])('a download waits two minutes after a 429 with the headers %j', async (headers) => {
   const { server, job } = await setUp();
   server.faults.push({ status: 429, headers });
   const controller = new AbortController();

@@ -61,7 +61,7 @@ async function follow(indexes, { limits, ...more } = {}) {
   return { folder, batches: await Array.fromAsync(followIndexes(urls, insurers, options, { at() {} })) };
 }
 
-test('follows an index once for all of its insurers, and a failure affects only its own', async () => {
+test('a drug index is fetched once for all of its insurers, and a failure affects no other index', async () => {
   const index = at('index', at('redirect', at('drugs')));
   const { batches } = await follow({ 11111: index, 22222: at('forbidden'), 33333: index, 44444: undefined });
   expect(batches).toMatchObject([
@@ -103,7 +103,7 @@ test.each([
   ['it is not a valid URL', at('index', 'drugs.json')],
   ['the server sent a web page instead', at('index', at('drugs'), at('page'))],
   ['it redirects more than 5 times', at('index', at('redirect'))],
-])('%s', async (cause, index) => {
+])('fetching a drug index fails with the cause "%s"', async (cause, index) => {
   expect((await follow({ 11111: index })).batches).toMatchObject([
     { failure: expect.stringContaining(cause) },
   ]);
@@ -133,7 +133,7 @@ test.each([
   expect(inner.connections).toBe(0);
 });
 
-test('without the option, the mirror is refused like any other address', async () => {
+test('a mirror at a private address is refused unless its origin is allowed', async () => {
   const { batches } = await follow({ 11111: at('index', at('drugs')) }, { allowedOrigin: undefined });
   expect(batches[0].failure).toEndWith(' over HTTPS: 127.0.0.1 is a private or reserved address.');
 });

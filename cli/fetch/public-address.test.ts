@@ -22,7 +22,9 @@ test.each([
   ['https://0x7f.1/', '127.0.0.1 is a private or reserved address'],
   ['https://167772161/', '10.0.0.1 is a private or reserved address'],
   ['https://[::ffff:127.0.0.1]/', '::ffff:7f00:1 is a private or reserved address'],
-])('%s is refused', async (url, refusal) => expect(await check(url)).toEqual({ refusal }));
+])('the URL %s is refused as not a public HTTPS address', async (url, refusal) =>
+  expect(await check(url)).toEqual({ refusal }),
+);
 
 test('a name is accepted only if all of its addresses are public', async () => {
   expect(await check('https://insurer.example/')).toEqual({ addresses: ['11.0.0.1'] });

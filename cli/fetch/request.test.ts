@@ -10,7 +10,7 @@ test.each([
   [{ states: { TX: { latestYear: 2027, drugs: 'no' } } }, '"drugs" of TX'],
   [{ states: { PA: { latestYear: 2027, ratingAreas: ['/home/areas.csv'] } } }, '"ratingAreas" of PA'],
   [{ states: {}, addressOptions: ['remove-missing'] }, '"addressOptions"'],
-])('the record %j is refused', async (request, text) => {
+])('the invalid request %j in planbase.json is refused', async (request, text) => {
   await expect(read(request)).rejects.toThrow(`planbase.json has an invalid "request": ${text}`);
 });
 

@@ -166,7 +166,7 @@ test.each([
   ['mentions quotes if the API gives them', { status: 404, body: {} }, true],
   ['does not mention quotes with INSURANCE=off', problem('insurance-off'), false],
   ['succeeds although the API cannot say whether it gives quotes', { status: 503, body: {} }, false],
-])('--wait %s', async (_, answer, mentionsQuotes) => {
+])('import --wait %s', async (_, answer, mentionsQuotes) => {
   findings = answer;
   const { code, output } = await run(JSON.stringify(planNumber('1')), '--wait');
   expect({ code, output }).toEqual({ code: 0, output: expect.stringContaining('Search has caught up.') });
@@ -187,7 +187,7 @@ test('replaces plans that have exchanged their objects', async () => {
   expect([code, bodies(), await Bun.file(`${file}.failed.ndjson`).exists()]).toEqual([0, changed, false]);
 });
 
-test('keeps conflicts with other plans as failures, and says why', async () => {
+test("an import fails a line that uses another plan's objectId, and says why", async () => {
   const [first, second] = [planNumber('1'), planNumber('2')];
   await run(`${JSON.stringify(first)}\n${JSON.stringify(second)}`);
   const changed = { ...first, planCostShares: second.planCostShares };
@@ -242,7 +242,7 @@ test('reports an incomplete export', async () => {
   });
 });
 
-test('takes no further file with standard input', () => {
+test('import refuses standard input together with a file', () => {
   const args = ['cli/main.ts', 'import', '-', 'plans.ndjson'];
   const { exitCode, stderr } = Bun.spawnSync([process.execPath, ...args]);
   expect([exitCode, stderr.toString()]).toEqual([1, expect.stringContaining('- alone for standard input')]);
@@ -289,7 +289,7 @@ test('prints no control characters of stored plans or files', async () => {
   expect((printed + output).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
 });
 
-test('--dry-run misses no plans of other years and issuers', async () => {
+test('--dry-run does not count plans of other years and issuers as missing', async () => {
   await run(`${table}Q,2025,PPO,A,2025-01-01,0,X-ray,yes,$30\nR,2026,PPO,B,2026-01-01,0,X-ray,yes,$30\n`);
   expect((await run(table, '--dry-run')).printed).toContain('2 unchanged  0 missing');
 });
@@ -391,7 +391,7 @@ test('a table does not replace what somebody else has corrected, except with --o
   expect(copays()).toEqual(['Scan 90', 'Scan review 35']);
 });
 
-test('an export changes only what was edited since, whoever has changed the rest', async () => {
+test('importing an edited export changes only the edited values, and keeps later changes to the others', async () => {
   await run(prices('$30', '$90'));
   const [{ revision } = { revision: 0 }] = stored();
   await changeAs('ann', prices('$30', '$95'));

@@ -76,7 +76,7 @@ test('plans that exchange their objects in any way end as the file says', async 
 test.each([
   ['its owner keeps', [makePlan('p', ['b']), makePlan('q', ['a', 'b'])]],
   ['two plans want', [makePlan('p', ['b']), makePlan('q', ['a']), makePlan('r', ['a'])]],
-])('no plan changes for an object that %s', async (_, file) => {
+])('an import changes no plan to move an object that %s', async (_, file) => {
   const before = [makePlan('p', ['a']), makePlan('q', ['b'])];
   const { store } = await replaceAll(before, file);
   expect([...store.plans.values()]).toEqual(before);

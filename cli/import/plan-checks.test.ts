@@ -41,14 +41,14 @@ const named = (number) => [
 const summary = (plans) => `Checks: ${plans} against the law, and 0 plans only unusual. These are warnings.`;
 const byVariant = (a, b) => a.objectId.slice(-7).localeCompare(b.objectId.slice(-7));
 
-test('each plan is named once, even if its variants are scattered', async () => {
+test('the checks report each plan once, even if its variants are scattered in the file', async () => {
   const plans = [...withRisingCost(1), ...makeVariants(undefined, { number: 2 }), ...withRisingCost(3)].sort(
     byVariant,
   );
   expect(await check(plans)).toEqual([...named(1), ...named(3), summary('2 plans')]);
 });
 
-test('variants that cannot wait in memory are checked by themselves, and that is said', async () => {
+test('variants beyond the memory limit are checked separately, and the output says so', async () => {
   const plans = [...withRisingCost(1), ...withRisingCost(2)].sort(byVariant);
   expect(await check(plans, { limits: { waitingBytes: 0, lookups: 0 } })).toEqual([
     expect.stringMatching(/^Checked \d+ plans without some variants/),
@@ -93,7 +93,7 @@ test('variants that the files lack are read from the store', async () => {
   expect(await check([silver87], { store })).toEqual(alone);
 });
 
-test('publish names the plan, and succeeds', async () => {
+test('publish reports a plan that fails a check, and still succeeds', async () => {
   await Bun.write(
     input,
     withRisingCost(1)

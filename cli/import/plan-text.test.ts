@@ -6,7 +6,7 @@ import { toCanonicalText, toText } from './plan-text.ts';
 const shared = { ratingArea: 1, prices: { 21: 400.5, 0: 300 }, counties: ['48201'] };
 
 test.each([[undefined], [[]], [[shared]], [[{ ...shared, ratingArea: 2 }, shared]]])(
-  'writes a plan with the premiums %j like the usual functions',
+  'a plan with the premiums %j is serialized as by JSON.stringify and canonical',
   (premiums) => {
     const plan = { premiums, ...planNumber('1'), planName: 'A "premiums":[] é' };
     expect(toText(plan)).toBe(JSON.stringify(plan));

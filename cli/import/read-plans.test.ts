@@ -86,7 +86,7 @@ test.each([
   ['a spreadsheet', utf8('PK\u0003\u0004 and more'), 'spreadsheet'],
   ['half of a gzip file', gzipSync(ndjson).subarray(0, 100), 'damaged or incomplete'],
   ['half of a character in UTF-16', utf16(ndjson, false).subarray(0, 101), 'not valid'],
-])('says what is wrong with %s', async (_, bytes, message) => {
+])('reading plans as JSON explains what is wrong with %s', async (_, bytes, message) => {
   await expect(read(bytes)).rejects.toThrow(message);
 });
 

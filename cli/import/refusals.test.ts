@@ -22,14 +22,14 @@ test('a token that may only write skips the comparison with the stored market', 
   expect([await stored.isReadable(), await stored.readDeclaration(market)]).toEqual([false, undefined]);
 });
 
-test('a failure does not skip it', async () => {
+test('a server error fails the comparison with the stored market instead of skipping it', async () => {
   status = 500;
   const stored = new ExportedPlans(api, signal);
   await expect(stored.isReadable()).rejects.toThrow('responded 500');
   await expect(stored.readDeclaration(market)).rejects.toThrow('responded 500');
 });
 
-test('after a withdrawal, a 404 does not pass for an API without declarations', async () => {
+test('once a declaration was withdrawn, a 404 is an error, not a sign of an API without declarations', async () => {
   const declarer = new Declarer(api, signal, { say() {} });
   status = 200;
   await declarer.withdraw(toWithdrawal(market));

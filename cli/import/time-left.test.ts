@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { TimeLeft } from './time-left.ts';
 
-test('estimates from the pace since the first call, once there is one', () => {
+test('the time left is estimated from the pace since the first call', () => {
   const left = new TimeLeft();
   expect(left.describe(100, 1_000, 30_000)).toBeUndefined();
   expect(left.describe(110, 1_000, 40_000)).toBe('15 min left');

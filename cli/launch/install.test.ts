@@ -112,7 +112,7 @@ test('the packages of bun install stay as they are, even if outdated, and need n
   expect([readOrigins(), countRuns()]).toEqual(['first,first,first', 1]);
 });
 
-test('the packages that version 1.0 installed for a quote are added to', async () => {
+test('up reuses the packages that 1.0.0 installed for a quote', async () => {
   const { at, run, readOrigins } = makeCheckout();
   await run('./dev quote');
   fs.renameSync(at('node_modules/.planbase-lock'), at('node_modules/.planbase-lock-clients'));

@@ -34,7 +34,7 @@ async function listMissing(command: string, entries: readonly string[], followsL
 }
 
 test.each(names.filter((name) => chooseSet(name) === 'clients'))(
-  '%s has all that it imports',
+  'the packages installed for the command %s cover all of its imports',
   async (name) => {
     expect(await listMissing(name, ['cli/run.ts', `cli/commands/${name}.ts`], true)).toEqual([]);
   },

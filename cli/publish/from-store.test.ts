@@ -60,12 +60,12 @@ const readFrom = ({ url }) =>
     new AbortController().signal,
   );
 
-test('reads on if an equal declaration was made again, and ends exactly at the head', async () => {
+test('publishing reads the store up to its latest change if a market is declared again unchanged', async () => {
   using server = serveImports(1);
   expect([...(await readFrom(server)).plans]).toEqual([0, 1, 2].map((number) => makePlan(number, 400)));
 });
 
-test('gives up if the declarations keep changing', async () => {
+test('publishing from a store gives up if its market declarations keep changing', async () => {
   using server = serveImports(Infinity);
   await expect(readFrom(server)).rejects.toThrow('declarations keep changing');
 });

@@ -6,7 +6,7 @@ import { quoteAsAdvised } from './advise.ts';
 import { describeQuote } from './print.ts';
 import { toRequest } from './request.ts';
 
-test('a renewal concludes, and shows doing nothing above the alternatives', () => {
+test('a printed renewal has its conclusion, then the cost of doing nothing, then the alternatives', () => {
   const { request, quote } = askRenewal([plan('A1', 600), plan('B1', 500)]);
   expect(describeQuote(request, quote, 'examples', new Date('2026-11-27')).join('\n')).toMatch(
     /Switching saves \$100 a month\..*If you do nothing:\n +A1 .*\n1\. B1 .*\$100 less a month, and about \$1,200 less a year/s,
@@ -24,7 +24,7 @@ function print(options, { state = 'TX', now = today, ...view } = {}) {
     .replaceAll(/ +/g, ' ');
 }
 
-test('Medicaid leads, and prices are shown only on request', () => {
+test('a printed quote begins with Medicaid for those who qualify, and shows prices only on request', () => {
   const folded = print({ income: '18000' }, { state: 'NH' });
   expect(folded).toStartWith(
     'You probably qualify for Medicaid. It is free or nearly free, and open all year. Apply at',
@@ -49,7 +49,7 @@ test.each([
   ],
   [{ income: '18000', age: ['40+no-credit'] }, 'You get no tax credit, so you would pay full price. At $400'],
   [{ income: '64000' }, 'Your income is $160 over the limit.'],
-])('%j leads with "%s"', (options, headline) => {
+])('a quote with the options %j begins with "%s"', (options, headline) => {
   expect(print(options)).toStartWith(headline);
 });
 
@@ -84,11 +84,11 @@ test.each([
   [{ earned: '1', 'monthly-income': '1', year: '2027' }, 'from February to December of the plan year'],
   [{ 'job-offer': '2' }, 'from 1 to 1'],
   [{ 'family-premium': '400' }, 'Say whose job it is'],
-])('%j is refused', (options, message) => {
+])('quote refuses the options %j', (options, message) => {
   expect(() => print(options)).toThrow(message);
 });
 
-test('a renewal near the limit says so once in full, and in its conclusion', () => {
+test('a renewal near the income limit warns once in full, and again briefly in its conclusion', () => {
   const { request, quote } = askRenewal([plan('A1', 600), plan('B1', 600)], { income: 63_000 });
   const output = describeQuote(request, quote, 'examples', today).join(' ');
   expect(output.match(/Your income is \$840 under the limit/g)).toHaveLength(1);

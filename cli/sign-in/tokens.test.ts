@@ -27,7 +27,7 @@ async function saveLogin() {
   return env;
 }
 
-test('--token comes first, then the command, the client, and the login to that very API', async () => {
+test('a token comes from --token, else AUTH_TOKEN_COMMAND, client credentials, or a login to that API', async () => {
   const login = await saveLogin();
   const client = { ...login, AUTH_CLIENT_ID: 'a', AUTH_CLIENT_SECRET: 'b' };
   const command = { ...client, AUTH_TOKEN_COMMAND: 'echo of-command' };

@@ -113,7 +113,7 @@ const refusals: readonly (readonly [error: string, from: string, to: string])[] 
   ['keywords in x-index-properties', 'keyword: Isbn }', 'keywords: Isbn }'],
 ];
 
-test.each(refusals)('reports "%s"', expectRefusal);
+test.each(refusals)('the generator refuses a contract with the error "%s"', expectRefusal);
 
 test('reports the errors of several operations together, in the order of the text', async () => {
   const text = contract.replace('name: tag, in: query', 'name: tag, in: cookie').replace('/Gone', '/Lost');

@@ -55,7 +55,7 @@ test.each<[string, unknown, string[]]>([
     { ...book, chapters: Array(51).fill(1) },
     ['/chapters must have at most 50 items'],
   ],
-])('validators %s', (_, value, faults) => {
+])('generated validators %s', (_, value, faults) => {
   expect(checkBook(value).sort()).toEqual(faults);
 });
 
@@ -118,7 +118,7 @@ test.each<[string, unknown, string[]]>([
     ['/choice/op is required'],
   ],
   ['reports the type that all branches require', 'remove', ['/choice must be an object']],
-])('a choice %s', (_, choice, faults) => {
+])('the validator of anyOf or oneOf %s', (_, choice, faults) => {
   // The errors before and after the choice remain.
   const all = ['/first must be a string', ...faults, '/last must be a string'];
   for (const name of ['anyOf', 'oneOf']) expect(checks[name]?.({ first: 1, choice, last: 1 })).toEqual(all);
@@ -142,7 +142,7 @@ test.each<[string, string, unknown, string[]]>([
     ['/b is required', '/c is required', '/id is not an allowed property; allowed properties are a, b, c'],
   ],
   ['each error of an empty object', 'closed', {}, ['/a is required', '/b is required', '/c is required']],
-])('reports %s', (_, name, value, faults) => {
+])('a generated validator reports %s', (_, name, value, faults) => {
   expect(checks[name]?.(value)).toEqual(faults);
 });
 

@@ -34,7 +34,7 @@ const makeEntry = (bytes, load = async () => {}) => ({
 const soldIn = (...counties) =>
   new Change('plan', { plan: { planYear: 2027, premiums: [{ counties }] }, revision: 1 });
 
-test('keeps few empty entries, which never displace others', async () => {
+test('the market cache keeps at most 256 empty entries, which never evict others', async () => {
   const holding = makeHolding();
   const entries = [makeEntry(100), ...Array.from({ length: 300 }, () => makeEntry(0))];
   for (const [at, entry] of entries.entries()) await load(holding, `${at}`, entry);
@@ -45,7 +45,7 @@ test('keeps few empty entries, which never displace others', async () => {
   expect(holding.bytes).toBe(0);
 });
 
-test('loads a county while a state is loading, and gives both the changes', async () => {
+test('a county loads while a state is still loading, and both receive plan changes', async () => {
   const holding = makeHolding();
   const { promise, resolve } = Promise.withResolvers();
   const [state, county] = [makeEntry(1, () => promise), makeEntry(1)];
@@ -93,7 +93,7 @@ test('a change visits only the counties in which the plan is or was sold', async
   expect(holding.bytes).toBe(emptyBytes);
 });
 
-test('a change has the same rates as a load', () => {
+test('a county gets the same rates from a plan change as from a full load', () => {
   const premiums = [
     { ratingArea: 1, counties: ['48001', '48003', '48003'], zipCodes: { 48001: ['758'] } },
     { ratingArea: 2, counties: ['48003'], zipCodes: { 48005: ['759'] } },
@@ -104,7 +104,7 @@ test('a change has the same rates as a load', () => {
     expect(change.pickRatesIn(rates, county)).toEqual(listRatesIn(rates, county));
 });
 
-test('counties share cards and their parts, keep a list that a request holds, and free everything', async () => {
+test('cached counties share plan cards, leave a list in use unchanged, and free deleted plans', async () => {
   const holding = makeHolding();
   class Empty extends CountyCards {
     async load() {}
@@ -208,7 +208,7 @@ test('after ten minutes, a county answers while it is compared with the index, a
   expect(holding.bytes).toBe(0);
 });
 
-test('a partial entry is completed once, whether or not anyone waits for it', async () => {
+test('a partly loaded cache entry is completed once, whether or not anyone waits for it', async () => {
   const holding = makeHolding();
   const created = [];
   const create = (key) => (isReview) => {

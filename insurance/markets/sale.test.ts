@@ -9,7 +9,7 @@ test('reads a short list of unindexed plans again each time', async () => {
   expect((await sales.listIds(listOf(2), new Set())).size).toBe(2);
 });
 
-test('keeps a long list, and adds every plan that changes while it is read or later', async () => {
+test('a long list of unindexed plans is cached, and gains each plan that changes during or after the read', async () => {
   const sales = new Sales();
   await sales.listIds(listOf(1_000), new Set(['meanwhile']));
   // The tail skips holdings that have nothing in memory.

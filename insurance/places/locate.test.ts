@@ -76,7 +76,7 @@ test.each([
     'zipCode',
     'Harris County, TX (48201), not in Montgomery County',
   ],
-])('%j is refused', async (address, census, property, words) => {
+])('the address %j is refused with its reason', async (address, census, property, words) => {
   const detail = expect.stringContaining(words);
   expect(await find(address, census)).toEqual({ kind: 'refused', property, detail });
 });

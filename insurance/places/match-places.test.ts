@@ -29,7 +29,7 @@ test.each([
   ['770041234', 'Harris County, TX'],
   ['Houston, TX 77004', 'Harris County, TX'],
   ['3101', 'Hillsborough County, NH'],
-])('%s is first of all %s', async (text, name) => {
+])('the best match for the place %s is %s', async (text, name) => {
   expect((await find(text))[0]).toBe(name);
 });
 
@@ -57,6 +57,9 @@ test('Connecticut has the counties of its rating areas, not planning regions', a
   expect(await find('06106')).toEqual(['Hartford County, CT', 'Tolland County, CT']);
 });
 
-test.each(['', ' ,. ', '00000', 'Xyzzy', 'constructor', '休斯顿'])('"%s" finds nothing', async (text) => {
-  expect(await find(text)).toEqual([]);
-});
+test.each(['', ' ,. ', '00000', 'Xyzzy', 'constructor', '休斯顿'])(
+  'a search for the place "%s" finds nothing',
+  async (text) => {
+    expect(await find(text)).toEqual([]);
+  },
+);

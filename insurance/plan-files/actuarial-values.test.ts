@@ -65,6 +65,6 @@ test('a plan is compared without the prices of rare services, but not without th
   expect(compare(['1-01', '0.7', ['outpatient-surgeon']])).toEqual([]);
 });
 
-test('it leaves out the variant without cost sharing, which any model gets right, and plans without a value', () => {
+test('the check of actuarial values skips the zero cost sharing variant, and plans without a filed value', () => {
   expect(compare(['1-02', '1.0000'], ['1-01', undefined])).toEqual([]);
 });

@@ -32,7 +32,7 @@ const places = fc.record({
   county: some('48201', '48157'),
 });
 
-test('any market, then any corrections, also interrupted ones, is stored like the last correction alone', async () => {
+test('any series of corrected files, even if interrupted, stores the same as the last files alone', async () => {
   const property = fc.asyncProperty(
     fc.array(publications, { minLength: 1, maxLength: 4 }),
     fc.array(places, { minLength: 3, maxLength: 3 }),
@@ -70,7 +70,7 @@ async function open(plans = [one, two, other], options = {}) {
   return store;
 }
 
-test('a withdrawn plan is named, and the market has no benchmark until it is gone', async () => {
+test('a withdrawn plan is reported, and the market has no benchmark until it is gone', async () => {
   const store = await open();
   const files = writeMarket([two, other]);
   await store.import(files, { maxWrites: 0 });
@@ -90,7 +90,7 @@ test.each([
   ['it would lose ehbShare in 3 of 3 plan variants', change({ ehbShare: '' })],
   ['the tax credit would be lost in Harris County', [{ ...one, ehbShare: '' }, two, other]],
   ['it would move premiums in 3 plan variants', change({ rate: 200 })],
-])('nothing changes if %s, until that is confirmed', async (reason, plans) => {
+])('corrected files change no market if %s, until that is confirmed', async (reason, plans) => {
   const store = await open();
   const before = structuredClone(store.contents);
   expect(await store.import(writeMarket(plans))).toEqual({

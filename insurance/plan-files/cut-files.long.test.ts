@@ -34,7 +34,7 @@ const samples = ['examples', 'test/upgrade/imports/files'].flatMap((folder) => [
 ]);
 
 test.each(samples)(
-  '%s has a warning, or lacks only whole rows and a last cell',
+  'a truncated copy of %s gets a warning, or lacks only whole rows and a last cell',
   async (path) => {
     const whole = await readTable(readSample(path));
     expect(whole.warning).toBeUndefined();
@@ -118,11 +118,14 @@ test.each([
   ['an export with marks', toLines([{ token: '1' }, ...plans, { token: '2', complete: true }]), 0],
   // Before and after the line break.
   ['lines', toLines(plans), 2],
-])('JSON as %s is named wherever it shows a cut', async (_, text, undetectable) => {
-  const read = async (bytes) => ({
-    items: await Array.fromAsync(openJson(new File([bytes], 'a.json'), async () => undefined).read({})),
-  });
-  const isSilent = ({ items }) => items.every(({ kind }) => kind === 'plan');
-  expect(isSilent(await read(`${text}\r\n`))).toBe(true);
-  expect((await Array.fromAsync(readCuts(text, read))).filter(isSilent)).toHaveLength(undetectable);
-});
+])(
+  'truncated JSON in the form of %s is reported wherever that is detectable',
+  async (_, text, undetectable) => {
+    const read = async (bytes) => ({
+      items: await Array.fromAsync(openJson(new File([bytes], 'a.json'), async () => undefined).read({})),
+    });
+    const isSilent = ({ items }) => items.every(({ kind }) => kind === 'plan');
+    expect(isSilent(await read(`${text}\r\n`))).toBe(true);
+    expect((await Array.fromAsync(readCuts(text, read))).filter(isSilent)).toHaveLength(undetectable);
+  },
+);

@@ -24,7 +24,7 @@ test('a short last row has a warning only if it also lacks its line end', async 
 });
 
 test.each(['$2,0000', '$2,0002500', '1,2345', '1500,000', '0,500'])(
-  '%s has a misplaced comma',
+  'the amount %s is reported for its misplaced comma',
   async (typo) => {
     for (const [column, table] of [
       ['deductible', toTable(typo)],
@@ -43,7 +43,7 @@ test.each([
   [['412,5000', '5', '', ';'], 412.5],
   [['1.500', '5', '0,125'], 1500],
   [['1.500', '5', '12,5000%'], 1500],
-])('a table with %j has decimal commas', async (cells, deductible) => {
+])('a table with the cells %j is read with decimal commas', async (cells, deductible) => {
   const read = await convertFiles({ 'a.csv': toTable(...cells) });
   expect(read).toMatchObject({ said: [], plans: [{ planCostShares: { deductible } }] });
 });

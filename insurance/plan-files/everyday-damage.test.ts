@@ -193,7 +193,7 @@ test('a narrow table is read although a line of an address looks like a row', as
   expect(result.employees).toHaveLength(2);
 });
 
-test('a doubled mark at the end of the header and of a later row loses no client in silence', async () => {
+test("a doubled quotation mark at the end of the header and of a client's row is reported", async () => {
   const lines = readers.book.rows.map((cells) => cells.map(quote).join(';'));
   const damaged = lines.with(0, `${lines[0]}"`).with(3, `${lines[3]}"`);
   const { said } = await readers.book.read(`${damaged.join('\n')}\n`);

@@ -40,7 +40,7 @@ test.each(['NULL', '\\N', 'N/A', 'None'])('%s is not stored as the name of an in
   });
 });
 
-test('a row that is wholly in quotes is named among regular ones', async () => {
+test('a row that is wholly in quotes is reported among regular ones', async () => {
   const { said } = await convertFiles({ 'a.csv': `${toTable()}"P,2027,,,,,X-ray,yes,$5,"\n` });
   expect(said).toContainEqual(expect.stringContaining('row 3 is wholly in quotation marks'));
 });
@@ -78,7 +78,7 @@ test.each([
   await expect(readJson(content)).rejects.toThrow(message);
 });
 
-test('JSON beside a table in an archive is named, and does not fail the import', async () => {
+test('JSON beside a table in an archive is reported, and does not fail the import', async () => {
   const items = await readJson(pack({ 'a.csv': toTable(), 'b.json': ndjson }));
   expect(items).toMatchObject([
     { kind: 'plan' },

@@ -34,7 +34,7 @@ test.each([
   [{ 'plans.csv': ['2026-10-15'], 'service-areas.csv': ['01-13-2027'] }, '2027-01-13'],
   [{ 'service-areas.csv': ['02/11/2026', '30/09/2026'] }, '2026-11-02'],
   [{ 'plans.csv': ['30/09/2026'], 'rates.csv': ['9/30/2026', '11/2/2026'] }, '2026-11-02'],
-])('the date of %j is %s', async (dates, date) => {
+])('files with the dates %j give their market the source date %s', async (dates, date) => {
   const store = new MemoryStore();
   await store.import(withDates(writeMarket(plans), dates));
   expect(store.markets['TX 2027'].sources).toEqual([
@@ -42,7 +42,7 @@ test.each([
   ]);
 });
 
-test('the dates of other states and years do not count, and an unreadable one is named', async () => {
+test('the dates of other states and years do not count, and an unreadable one is reported', async () => {
   const store = new MemoryStore();
   const files = withDates(writeMarket(plans), { 'plans.csv': ['soon'], 'service-areas.csv': ['2026-10-15'] });
   files['service-areas.csv'] += '\n2028,TX,11111,S1,Yes,,,,2027-10-15\n2027,OK,11111,S1,Yes,,,,2026-12-01';
@@ -52,7 +52,7 @@ test('the dates of other states and years do not count, and an unreadable one is
   expect(findSource(store).date).toBe('2026-10-15');
 });
 
-test('next to a file with the day first, a date that can be read both ways is named', async () => {
+test('next to a file with the day first, a date that can be read both ways is reported', async () => {
   const store = new MemoryStore();
   const dates = { 'plans.csv': ['30/09/2026'], 'service-areas.csv': ['12/09/2026 01:01'] };
   expect((await store.import(withDates(writeMarket(plans), dates))).said).toEqual([
@@ -61,7 +61,7 @@ test('next to a file with the day first, a date that can be read both ways is na
   expect(findSource(store).date).toBe('2026-09-30');
 });
 
-test('a check holds until a plan changes', async () => {
+test('a market keeps the result of its landscape check until a plan changes', async () => {
   const store = await open();
   await store.import(writeMarket(plans));
   expect(findSource(store)).toEqual(checked);
@@ -69,7 +69,7 @@ test('a check holds until a plan changes', async () => {
   expect(findSource(store)).toEqual({ publisher: 'CMS', landscape: 'unchecked' });
 });
 
-test('files whose plans are not stored do not lend them their date', async () => {
+test("files whose plans are not stored do not change the market's source date", async () => {
   const store = await open();
   await store.import(withDates(writeMarket(raised), { 'rates.csv': ['2026-12-01'] }), { replaces: false });
   expect(findSource(store)).toEqual(checked);

@@ -171,7 +171,7 @@ test.each([
   ['$30,', '$30,,', 'is in a row with 12 cells under 11 columns'],
   ['1500', '1.500', 'deductible: "1.500" may be 1500 or 1.5'],
   ['Visit', '', 'benefit: is empty, but the row has a covered'],
-])('names a damaged cell: %p as %p', async (cell, damaged, problem) => {
+])('reports the cell %p when it is damaged to %p', async (cell, damaged, problem) => {
   const { said } = await convert(withRows(visit.replace(cell, damaged)));
   expect(said.join('\n')).toContain(problem);
 });

@@ -12,10 +12,10 @@ function toTable(deductible, isExport) {
 }
 
 test.each([
-  ['one of the variants that share a value holds the plan', [1], [1000, 900, 1000, 1000]],
-  ['all of them keeps only that value', [0, 1, 2], [900, 900, 900, 1200]],
-  ['a variant with a value of its own keeps only that', [3], [1200, 1200, 1200, 900]],
-])('a conflict in %s', async (_, edited, deductibles) => {
+  ['one of the variants that share a value holds back the plan', [1], [1000, 900, 1000, 1000]],
+  ['all variants that share a value keeps only that value', [0, 1, 2], [900, 900, 900, 1200]],
+  ['a variant with a value of its own keeps only that value', [3], [1200, 1200, 1200, 900]],
+])('when a table is imported, a conflict in %s', async (_, edited, deductibles) => {
   const store = new MemoryStore();
   await store.import(toTable(1000, false));
   for (const at of edited)
@@ -25,7 +25,7 @@ test.each([
   expect(ids.map((id) => store.plans[id].planCostShares.deductible)).toEqual(deductibles);
 });
 
-test('a held variant reverts nothing, and still names its conflict', async () => {
+test('a variant that is held back with its plan reverts nothing, and still reports its conflict', async () => {
   const conflict = { text: 'Name stays Gold' };
   const changed = { kind: 'changed', reverted: [{ name: 'Deductible' }], contested: {}, notes: [conflict] };
   const [, held] = await settlePlan([{ kind: 'kept' }, changed], [], undefined);

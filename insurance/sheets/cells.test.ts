@@ -48,7 +48,7 @@ test.each([
   expect(readDay(text)).toBe(day);
 });
 
-test('reads limits', () => {
+test("reads a benefit's limit from its quantity and unit", () => {
   expect(readLimit('35.0', 'Visit(s) per Year')).toEqual({ quantity: 35, unit: 'visit', period: 'year' });
   const days = { unit: 'day', period: 'benefit period' };
   expect(readLimit('60.0', 'Days per Benefit Period')).toMatchObject(days);
@@ -89,6 +89,6 @@ test.each([
     readAddress,
     { 'https://example.com/a': 'https://example.com/a', 'javascript:alert(1)': undefined },
   ],
-] as const)('%s reads what has one meaning, and nothing else', (_, read, examples) => {
+] as const)('%s reads unambiguous cells, and no others', (_, read, examples) => {
   for (const [text, value] of Object.entries(examples)) expect([text, read(text)]).toEqual([text, value]);
 });

@@ -45,7 +45,7 @@ const regularText = fc.array(fc.array(anyText, { minLength: 2, maxLength: 4 }), 
 });
 const chunkSize = fc.integer({ min: 1, max: 60 });
 
-test('any text gives the records or the message of the library, however it is cut into chunks', async () => {
+test('the CSV reader gives the same records or error as the CSV library, for any text and chunk size', async () => {
   const parts = fc.array(
     fc.oneof(
       anyText,
@@ -68,9 +68,11 @@ test.each([
   ['a long record', Buffer.from(`a,b\nc,"${'d\n'.repeat(40_000)}"\ne,f\n`)],
   ['a quote without its end in a large file', Buffer.from(`a,b\nc,"${'d,e\n'.repeat(270_000)}`)],
   ['UTF-16', Buffer.from('\uFEFFa,b\r\nc,"é"\r\n', 'utf16le')],
-])('so does a file with %s', (_, bytes) => expectSameAsLibrary(bytes, 50_000));
+])('the CSV reader gives the same result as the CSV library for a file with %s', (_, bytes) =>
+  expectSameAsLibrary(bytes, 50_000),
+);
 
-test('a regular file needs no library', async () => {
+test('a well-formed CSV file is split without the CSV library', async () => {
   const property = fc.asyncProperty(regularText, chunkSize, async (rows, size) => {
     const bytes = Buffer.from(`\uFEFFa,5" pipe\n${rows.map(toCsv).join('')}`);
     const records = await collect(splitRegularCsv(toChunks(bytes, size), ','));

@@ -9,14 +9,14 @@ function toRow(cells: Record<string, Cell>) {
   return { row: new Row([source], ({ column }) => reported.push(column)), reported };
 }
 
-test('a cell is a value, blank, a placeholder, or reported once', () => {
+test('a cell is a value, blank, a placeholder, or unreadable, and an unreadable one is reported once', () => {
   const { row, reported } = toRow({ a: ' $1,250 ', b: ' ', c: 'N/A', d: 'ask us' });
   const kinds = ['a', 'b', 'c', 'd', 'd'].map((column) => row.cell(column, readAmount).kind);
   expect(kinds).toEqual(['value', 'blank', 'placeholder', 'unreadable', 'unreadable']);
   expect(reported).toEqual(['d']);
 });
 
-test('a fault that looks like a value is reported, however it is read', () => {
+test('a faulty cell that looks like a value is reported, however it is read', () => {
   const fault: Cell = { kind: 'fault', text: '5.00' };
   const { row, reported } = toRow({ amount: fault, name: fault, copay: fault });
   expect(row.read('amount', readAmount)).toBeUndefined();

@@ -129,7 +129,7 @@ test.each<[string, [value: number, format: string, cell: Cell][]]>([
       [0, 'm/d/yyyy', fault('1/0/1900')],
     ],
   ],
-])('%s', async (_, cells) => {
+])('reads formatted numbers in a workbook: %s', async (_, cells) => {
   const stored = cells.map(([value, format]) => [value, format] as const);
   expect(await readFormats(stored)).toEqual(cells.map(([, , cell]) => cell));
 });
@@ -171,7 +171,7 @@ test('hidden sheets are left out, hidden rows and columns are not', async () => 
   expect(await readAll({ sheets })).toEqual({ S0: [[number('1')]], S3: [[number('1')]] });
 });
 
-test('texts are as typed, in every form', async () => {
+test('shared, rich, and inline strings of a workbook are read as they were typed', async () => {
   const strings = `<si><t xml:space="preserve"> a  </t></si>
     <si><r><t>ri</t></r><r><rPr><b/></rPr><t xml:space="preserve">ch </t></r><rPh sb="0" eb="1"><t>no</t></rPh></si>
     <si><t>_x005F_x000D_&#128512;&#233;é</t></si>`;
@@ -206,7 +206,7 @@ test('a long sheet comes in small batches, whatever a link covers', async () => 
   expect(batches.flat(2)).toEqual(Array(20_000).fill('é & è'));
 });
 
-test('a cell says the same in its usual form as in any other', async () => {
+test('a workbook cell has the same value in the usual XML spelling as in another', async () => {
   const usual = `<row><c r="A1" s="1"><v>0.5</v></c><c r="B1" s="1"/><c><v>2</v></c><c r="D1" s="1" t="s"><v>0</v></c>
     <c r="E1" t="inlineStr"><is><t>a_x0042_</t></is></c><c r="F1" t="str"><v>c_x0044_</v></c>
     <!-- <c r="G1"><v>7</v></c> --><c r="H1" t="str"><v><![CDATA[<c r="I1"/>]]></v></c></row>`;
@@ -216,7 +216,7 @@ test('a cell says the same in its usual form as in any other', async () => {
   expect(await readSheet(usual.replaceAll(/<c r="([A-F]1)"/g, "<c r='$1'"), parts)).toEqual(rows);
 });
 
-test('the rest of a row can be left out', async () => {
+test('the workbook reader can skip the rest of a row after the wanted columns', async () => {
   const content = `<row><c r="A1"><v>1</v></c><c r="B1"><v>2</v></c><c r="C1"><v>3</v></c><c r="D1"><v>4</v></c><c><v>5</v></c></row>
     <row><c r="C2"><v>6</v></c></row><row><c r="B3"><v>7</v></c></row>`;
   const [table] = (await openTables(toFile(pack({ sheets: [['', content]] })))) ?? [];
@@ -281,7 +281,7 @@ test.each<[string, Uint8Array | string, string]>([
     '2 million merged cells',
   ],
   ['half a workbook', pack({ sheets: [['', '']] }).slice(0, 900), 'damaged or incomplete'],
-])('says what to do with %s', async (_, bytes, remedy) => {
+])('opening a file explains what to do about %s', async (_, bytes, remedy) => {
   const error = await openTables(toFile(bytes)).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(ExplainedError);
   expect(error.message).toContain(remedy);

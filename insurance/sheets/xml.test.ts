@@ -33,7 +33,7 @@ test('reads every kind of markup, wherever a chunk ends', async () => {
   for (const chunks of listCuts(xml)) expect(await listEvents(chunks)).toEqual(events);
 });
 
-test('reads ahead only where a cell is one, wherever a chunk ends', async () => {
+test('the sheet parser ignores cells inside comments and CDATA, wherever a chunk ends', async () => {
   const cell = (column: string) => `<c r="${column}1"><v>${column}</v></c>`;
   const hidden = `<b/>${cell('Y')}${cell('Z')}`;
   const contents = [`<!--${hidden}-->`, `<![CDATA[${hidden}]]>`, `<?a ${hidden}?>`, '<a b="1>2"/>', ' > '];

@@ -129,7 +129,7 @@ describe('thresholds', () => {
 test.each([
   ['tags', 'Warning: more than 100,000 time series'],
   ['metadata', '\n1 time series'],
-])('IDs as %s: %j', (place, text) => {
+])('with 100,001 IDs as %s, the summary of a load test contains %j', (place, text) => {
   const metrics = new Metrics();
   for (let id = 0; id <= 100_000; id += 1) {
     metrics.add({ metric: 'iterations', value: 1, tags: {}, [place]: { plan: `${id}` } });

@@ -75,7 +75,7 @@ test.each([
     107,
     'setupTimeout',
   ],
-])('%s fails, as in k6', async (source, expected, message) => {
+])('the load script %s fails, as in k6', async (source, expected, message) => {
   const { code, errors, paths } = await run(source);
   expect([code, errors, paths]).toEqual([expected, expect.stringContaining(message), []]);
 });

@@ -34,7 +34,7 @@ test.if(process.platform === 'linux').each([
     isTakenBack: false,
   },
 ])(
-  '$start is taken back: $isTakenBack',
+  '$start has its volume removed: $isTakenBack',
   async ({ hasVolume, services, isTakenBack }) => {
     // The folder of the programs is that of the instance, too.
     const docker = `read -r volume < "$PATH/volume"

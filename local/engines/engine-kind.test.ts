@@ -87,7 +87,10 @@ describe.if(isLinux)('with Docker installed', () => {
     expect(await provide({ gb: 16, programs: { docker: 'exit 1' } })).toMatchObject({ kind: 'packages' });
   });
 
-  test.each(['wanted', 'former'])('little memory does not change the %s kind', async (which) => {
-    expect(await provide({ [which]: 'containers' })).toMatchObject({ kind: 'containers' });
-  });
+  test.each(['wanted', 'former'])(
+    'little memory does not override containers as the %s kind of engines',
+    async (which) => {
+      expect(await provide({ [which]: 'containers' })).toMatchObject({ kind: 'containers' });
+    },
+  );
 });

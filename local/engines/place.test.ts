@@ -29,7 +29,7 @@ test('RabbitMQ begins without data after a move, and only then', () => {
   expect(existsSync(join(top, 'b', 'data', 'rabbitmq'))).toBe(true);
 });
 
-test('refuses to begin without the data that was not moved along', () => {
+test('a moved instance refuses to start while its data is still in the old place', () => {
   notice(open('c', 'elsewhere'));
   mkdirSync(queues('elsewhere'), { recursive: true });
   renameSync(join(top, 'c'), join(top, 'd'));

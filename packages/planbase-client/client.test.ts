@@ -43,7 +43,7 @@ test.concurrent.each([
   ['PATCH', '/v1/markets/TX/2027', 2, true],
   ['POST', '/v1/imports', 1, true],
   ['POST', '/v1/index-rebuilds', 1, true],
-])('%s %s is sent %i times', async (method, path, times, mayBeStored) => {
+])('without a response, the client sends %s %s %i times', async (method, path, times, mayBeStored) => {
   const { planbase, requests } = open([lost, lost], { retries: 1 });
   const error = await failure(planbase.send(method, path, {}));
   expect([error.code, error.mayBeStored, requests.length]).toEqual(['no-response', mayBeStored, times]);
@@ -99,7 +99,7 @@ test('client credentials outlast an outage, and are used again shortly before th
   expect(sent('authorization')).toEqual([basic, basic, 'Bearer t', 'Bearer t', basic]);
 });
 
-test('only the reads of a change wait for its newest write', async () => {
+test('only reads through change() send the Change-Token of its newest write', async () => {
   const { planbase, sent } = open([stored(10), stored(9), stored(1), stored(1)]);
   const change = planbase.change({ reason: '5%\né' });
   await change.transact([]);
@@ -124,7 +124,7 @@ test('update starts over from the newer plan, and stores a plan that the edit re
   expect(await requests[3].json()).toEqual({ objectType: 'plan', planYear: 6 });
 });
 
-test('changes go on after an empty page, and again from the change at which a loop ended', async () => {
+test('changes() continues after an empty page, and resumes at the change where a loop was left', async () => {
   const items = [{ position: '6' }, { position: '7' }];
   const feed = open([stored(5, { items: [] }), stored(9), stored(9, { items })]).planbase.changes({
     since: '1',
@@ -166,7 +166,7 @@ test('a write follows only a redirect that keeps its method', async () => {
   await expect(create(301)).rejects.toThrow('responded 301. Check the URL');
 });
 
-test('never invents a revision, or the absence of a plan', async () => {
+test('the client throws for a missing ETag, and for a 404 that is not about the plan', async () => {
   const { plans } = open([
     problem(404, 'not-found'),
     new Response('', { status: 404 }),
@@ -193,7 +193,7 @@ test('says when the server is too old, or is not the API', async () => {
   expect(() => connect({ url: 'planbase.invalid' })).toThrow('must begin with http');
 });
 
-test("http returns a proxy's refusal, and take throws it as a doubt, even after middleware", async () => {
+test("http returns a proxy's refusal, and take throws it with mayBeStored, even after middleware", async () => {
   const { planbase, sent } = open([new Response('Blocked', { status: 403 })]);
   planbase.http.use({ onResponse: ({ response }) => new Response(response.body, response) });
   const result = await planbase.http.POST('/v1/plans', { body: {} });
@@ -202,7 +202,7 @@ test("http returns a proxy's refusal, and take throws it as a doubt, even after 
   expect(await failure(take(result))).toMatchObject({ status: 403, mayBeStored: true, idempotencyKey });
 });
 
-test('after a lost answer, a 412 that is not about a revision leaves the doubt', async () => {
+test('after a lost response, a 412 that is not about a revision keeps mayBeStored true', async () => {
   const { send } = open([lost, problem(412, 'precondition-failed')]).planbase;
   expect((await failure(send('PUT', '/v1/plans/a', {}, { 'if-none-match': '*' }))).mayBeStored).toBe(true);
 });
@@ -261,7 +261,7 @@ test.each([[['2027']], ['2027'], [2027]])('an export takes the year %p', async (
   expect(await Array.fromAsync(planbase.export({ planYear }))).toEqual([plans[1]]);
 });
 
-test('hits throws if a page is partial', async () => {
+test('hits() throws if a page is partial', async () => {
   const { planbase } = open([Response.json({ hits: [], partial: true, reasons: ['timeout'] })]);
   await expect(planbase.hits({}).next()).rejects.toThrow('incomplete (timeout)');
 });

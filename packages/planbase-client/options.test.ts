@@ -24,24 +24,27 @@ test.each(allBut('transact'))(
   },
 );
 
-test.each(allBut('update'))('%s honors a key, a reason, and settings', async (name) => {
-  const { planbase, requests } = open([lost], { headers: { Prefer: 'wait=1' } });
-  const options = { idempotencyKey: 'mine', reason: 'Fix', retries: 0, headers: { prefer: 'wait=5' } };
-  await failure(writes[name](planbase.change({ reason: 'Other' }), options));
-  expect(await failure(writes[name](planbase, { signal: AbortSignal.abort('stopped') }))).toBe('stopped');
-  expect(requests.map(({ headers }) => headers.toJSON())).toMatchObject([
-    { 'idempotency-key': 'mine', 'change-reason': 'Fix', prefer: 'wait=5' },
-  ]);
-});
+test.each(allBut('update'))(
+  'the method %s honors idempotencyKey, reason, and the request options',
+  async (name) => {
+    const { planbase, requests } = open([lost], { headers: { Prefer: 'wait=1' } });
+    const options = { idempotencyKey: 'mine', reason: 'Fix', retries: 0, headers: { prefer: 'wait=5' } };
+    await failure(writes[name](planbase.change({ reason: 'Other' }), options));
+    expect(await failure(writes[name](planbase, { signal: AbortSignal.abort('stopped') }))).toBe('stopped');
+    expect(requests.map(({ headers }) => headers.toJSON())).toMatchObject([
+      { 'idempotency-key': 'mine', 'change-reason': 'Fix', prefer: 'wait=5' },
+    ]);
+  },
+);
 
-test('update refuses a key, and keeps to a revision', async () => {
+test('update() refuses an idempotency key, and sends a given revision as If-Match', async () => {
   const { planbase, sent } = open([stored(2), problem(412, 'precondition-failed')]);
   await expect(writes.update(planbase, { idempotencyKey: 'mine' })).rejects.toThrow('no option');
   expect((await failure(writes.update(planbase, { revision: 1 }))).code).toBe('precondition-failed');
   expect(sent('if-match')).toEqual([null, '"1"']);
 });
 
-test('the key of a change goes only to its first write, and to repeats of that', async () => {
+test('the idempotency key of change() goes only to its first write, and to repeats of that write', async () => {
   const { planbase, sent } = open(Array.from({ length: 6 }, () => stored(1)));
   const job = planbase.change({ idempotencyKey: 'job' });
   await job.transact([], { isDryRun: true });
@@ -59,7 +62,7 @@ test('the key of a change goes only to its first write, and to repeats of that',
   ]);
 });
 
-test("a repeat keeps a change's key with its properties in another order, but not with its lists reordered", async () => {
+test('a repeated write keeps its idempotency key if properties are reordered, but not if lists are', async () => {
   const { planbase, sent } = open([stored(1), stored(1), stored(1)]);
   const { plans } = planbase.change({ idempotencyKey: 'job' });
   await plans.create({ objectId: 'a', benefits: [{ name: 'X-ray', code: 'x-ray' }, { name: 'Lab' }] });
@@ -72,7 +75,7 @@ test.each([
   ['the API has refused', problem(422, 'invalid-body')],
   ['has lost its response', lost],
   ['a proxy has refused', new Response('', { status: 403 })],
-])('the key of a change passes to the next write after one that %s', async (_, answer) => {
+])('the idempotency key of change() passes to the next write after one that %s', async (_, answer) => {
   const { planbase, sent } = open([answer, stored(1), stored(2)], { retries: 0 });
   const { plans } = planbase.change({ idempotencyKey: 'job' });
   await failure(plans.create({ objectId: 'a' }));
@@ -80,7 +83,7 @@ test.each([
   expect(sent('idempotency-key').map((key) => key === 'job')).toEqual([true, true, false]);
 });
 
-test('the key of a change goes to the first change of each plan, because the API keeps those apart', async () => {
+test('the idempotency key of change() goes to the first edit of each plan, as the API scopes keys by plan', async () => {
   const { planbase, sent } = open([stored(2), stored(3), stored(4)]);
   const { plans } = planbase.change({ idempotencyKey: 'job' });
   for (const objectId of ['a', 'b']) await plans.patch(objectId, {}, { revision: 1 });
@@ -88,11 +91,14 @@ test('the key of a change goes to the first change of each plan, because the API
   expect(sent('idempotency-key').map((key) => key === 'job')).toEqual([true, true, false]);
 });
 
-test.each([null, undefined])('a change whose key is %p gives its write a new one', async (idempotencyKey) => {
-  const { planbase, sent } = open([stored(1)]);
-  await writes.change(planbase, { idempotencyKey });
-  expect(sent('idempotency-key')[0]).toHaveLength(32);
-});
+test.each([null, undefined])(
+  'change() with the idempotency key %p generates a key for its write',
+  async (idempotencyKey) => {
+    const { planbase, sent } = open([stored(1)]);
+    await writes.change(planbase, { idempotencyKey });
+    expect(sent('idempotency-key')[0]).toHaveLength(32);
+  },
+);
 
 test("a record's reason stays out of the history if only its revision is passed", async () => {
   const { planbase, sent } = open([stored(2), stored(3)]);
@@ -103,7 +109,7 @@ test("a record's reason stays out of the history if only its revision is passed"
   expect(sent('change-reason')).toEqual(['Private', 'Filing']);
 });
 
-test('with honors a URL, a token, and a key among the headers', async () => {
+test('with() honors a URL, a token, and an Idempotency-Key header', async () => {
   const { planbase, requests } = open([stored(1)], { auth: 'first' });
   await writes.with(planbase, {
     url: 'http://other.invalid',

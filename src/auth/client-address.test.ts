@@ -14,6 +14,6 @@ test.each([
   ['IPv6', '2001:DB8::1:2:3:4', null, '2001:db8:0:0::/64'],
   ['IPv6 with a port', '10.1.2.3', '[2001:db8:0:1::5]:4711', '2001:db8:0:1::/64'],
   ['no connection', undefined, '198.51.100.7', 'unknown'],
-])('counts %s', (_, peer, forwardedFor, key) => {
+])('finds the client address, given %s', (_, peer, forwardedFor, key) => {
   expect(findClientAddress(peer, forwardedFor, proxies)).toBe(key);
 });

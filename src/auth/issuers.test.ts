@@ -100,9 +100,12 @@ const tokens: readonly (readonly [issuer: string, bearer: string, claims: Member
   ],
 ];
 
-test.each(tokens)('%s: %s', async (name, _bearer, claims, expected) => {
-  expect(await authenticate(documented(name), claims)).toMatchObject(expected);
-});
+test.each(tokens)(
+  'the documented settings for %s read this token correctly: %s',
+  async (name, _bearer, claims, expected) => {
+    expect(await authenticate(documented(name), claims)).toMatchObject(expected);
+  },
+);
 
 test.each(['on', 'off'])('onlyListedOrgs rejects all others with AUTH_ORGS=%s', async (AUTH_ORGS) => {
   const signIn = (onlyListedOrgs: true | undefined, org: unknown) => {
@@ -123,13 +126,13 @@ test.each<[Members, string]>([
   [{ name: 7, preferred_username: 'x'.repeat(256) }, 'z@acme.com'],
   [{ name: 'a\nb', preferred_username: 'a\ud800' }, 'z@acme.com'],
   [{ name: 'a\u202Eb' }, 'z@acme.com'],
-])('the name is the first claim that can be shown (%#)', async (claims, name) => {
+])("a caller's name is the first claim that can be displayed (case %#)", async (claims, name) => {
   const token = { aud: 'planbase', email: 'z@acme.com', ...claims };
   expect(await authenticate({ AUTH_ISSUER: issuer.url }, token)).toMatchObject({ name });
 });
 
 test.each(['scope', 'scp', 'roles', 'permissions'])(
-  'a name in `%s` grants the scopes of the table',
+  'a value in the claim `%s` grants the scopes that AUTH_ISSUERS maps it to',
   async (claim) => {
     const AUTH_ISSUERS = JSON.stringify([
       { issuer: issuer.url, scopes: { editor: both.join(' '), boss: 'plans:admin' } },

@@ -5,11 +5,11 @@ import { createPublicAccess, toAnonymous } from './public-access.ts';
 const forwarded = { 'x-forwarded-for': '198.51.100.7' };
 
 test.each([
-  ['once if no proxy is trusted', undefined, forwarded, 1],
-  ['once if only another proxy is trusted', '10.0.0.0/8', forwarded, 1],
-  ['neither for a trusted proxy', '127.0.0.1', forwarded, 0],
-  ['nor for a direct request', undefined, {}, 0],
-])('warns %s', (_, proxies, headers, count) => {
+  ['logged once if no proxy is trusted', undefined, forwarded, 1],
+  ['logged once if only another proxy is trusted', '10.0.0.0/8', forwarded, 1],
+  ['not logged for a trusted proxy', '127.0.0.1', forwarded, 0],
+  ['not logged for a direct request', undefined, {}, 0],
+])('the warning about TRUSTED_PROXIES is %s', (_, proxies, headers, count) => {
   const warnings = [];
   const logger = { warn: ({ advice }) => warnings.push(advice) };
   const access = createPublicAccess('example.com', proxies && parseNetworks(proxies), logger);

@@ -29,7 +29,7 @@ test('reads a file as Notepad saves it, with the logo next to it', async () => {
   });
 });
 
-test('takes any color', async () => {
+test("a site's configuration accepts even a bright color, and normalizes it", async () => {
   expect((await read({ color: '#FF0' })).color).toBe('#ffff00');
 });
 
@@ -42,6 +42,6 @@ test.each([
   [{ shoppersOnly: 'yes' }, 'shoppersOnly must be true or false'],
   [{ logo: 'missing.png' }, 'missing.png'],
   [{ logo: 'large.png' }, 'larger than 32 KiB'],
-])('names the mistake in %j', async (content, message) => {
+])('names the mistake in the site configuration %j', async (content, message) => {
   await expect(read(content)).rejects.toThrow(message);
 });

@@ -12,7 +12,7 @@ function grown(): BatchBudget {
   return budget;
 }
 
-test('begins small, and grows with full batches up to the maximum', () => {
+test('the batch size begins small, and grows with full batches up to the maximum', () => {
   expect(new BatchBudget(max).limits).toEqual({ plans: 250, bytes: 65_536 });
   expect(grown().limits).toEqual(max);
 });
@@ -31,7 +31,7 @@ test('halves the bytes after a slow batch', () => {
   expect(budget.limits).toEqual({ plans: 250, bytes: 2_000_000 });
 });
 
-test('does not grow after a small batch', () => {
+test('the batch size does not grow after a small batch', () => {
   const budget = grown();
   budget.shrink({ plans: 100, bytes: 4_000_000 });
   budget.grow({ plans: 1, bytes: 1_000 }, quickMs);

@@ -50,12 +50,12 @@ test('puts returned groups first, merged with messages that arrived meanwhile', 
   ]);
 });
 
-test('takes an urgent message without lingering', async () => {
+test('the batch buffer releases an urgent message without waiting for more', async () => {
   const buffer = newBuffer(delivery('a', { isUrgent: true }), delivery('b'));
   expect(keys(await buffer.take(10, { waitMs: 60_000, lingerMs: 60_000 }))).toEqual(['a', 'b']);
 });
 
-test('never collects for too short a time', async () => {
+test('the batch buffer does not stop collecting before collectUntil', async () => {
   for (let i = 0; i < 20; i++) {
     const dueMs = performance.now() + 1 + i / 20;
     await newBuffer(delivery('a')).take(10, { collectUntil: dueMs });
@@ -63,7 +63,7 @@ test('never collects for too short a time', async () => {
   }
 });
 
-test('collects until a time, an urgent message, or a backlog', async () => {
+test('the batch buffer collects until its deadline, an urgent message, or a backlog', async () => {
   const laterMs = performance.now() + 60_000;
   for (const [count, more] of [
     [50, {}],
@@ -85,7 +85,7 @@ test('collects until a time, an urgent message, or a backlog', async () => {
   ).toEqual(['a']);
 });
 
-test('collects no longer when it is woken', async () => {
+test('the batch buffer stops collecting when it is woken', async () => {
   const buffer = newBuffer(delivery('a'));
   const taken = buffer.take(10, { collectUntil: performance.now() + 60_000 });
   buffer.wake();
@@ -100,7 +100,7 @@ test('takes a message that arrives after others were dropped', async () => {
   expect(keys(await taken)).toEqual(['a']);
 });
 
-test('takes messages about a single plan without lingering', async () => {
+test('the batch buffer releases messages about a single plan without waiting for more', async () => {
   const buffer = newBuffer(delivery('a'), delivery('a'));
   expect(keys(await buffer.take(10, { waitMs: 60_000, lingerMs: 60_000 }))).toEqual(['a']);
 });

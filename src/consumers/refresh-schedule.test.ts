@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { RefreshSchedule } from './refresh-schedule.ts';
 
-test('refreshes more often than its interval if that is cheap, and less often during a backlog', () => {
+test('the index is refreshed before its interval if that is cheap, and less often during a backlog', () => {
   const schedule = new RefreshSchedule(1_000);
   expect(schedule.dueMs()).toBeLessThan(0);
   const dueMs = () => [schedule.dueMs(), schedule.dueMs(true)];

@@ -44,7 +44,7 @@ test.each<[string, object]>([
   expect((await searchDocuments(search, request, undefined, signal)).reasons).toEqual([reason]);
 });
 
-test('pages end if a shard has lost their point in time', async () => {
+test('a paged search fails if a shard has lost its point in time', async () => {
   answer = { status: 200, body: { ...found, ...failedShard('search_context_missing_exception') } };
   const page = { pointInTime: 'id', expiresAtMs: 0 };
   await expect(searchDocuments(search, request, page, signal)).rejects.toThrow(PointInTimeGoneError);

@@ -19,7 +19,7 @@ test.each([
   expect({ number: readNumber(value), isDate: isDate(value) }).toEqual({ number: undefined, isDate: false }),
 );
 
-test('earlier keys keep their types, and sort numbers, then texts, then booleans', () => {
+test('sort keys in the earlier format keep their types, and order numbers, then texts, then booleans', () => {
   const values = [
     -greatest,
     '-2',
@@ -74,7 +74,7 @@ test.each([
   ['gt', '2026-08-14T09:30Z', '09:30:59.999'],
   ['gt', '2026-08-14T09:30:00Z', '09:30:00.999'],
   ['gt', '2026-08-14T09:30:00.5Z', '09:30:00.500'],
-])('the bound %s %s stands for %s', (bound, text, time) =>
+])('the range bound %s %s is rounded to the time %s', (bound, text, time) =>
   expect(readInstantBound(text, bound)).toBe(Date.parse(`2026-08-14T${time}Z`)),
 );
 
@@ -83,13 +83,13 @@ test('the entry of a negative zero stays the same in JSON', () => {
   expect(JSON.parse(JSON.stringify(entries))).toEqual(entries);
 });
 
-test('the magnitude of an instant keeps its milliseconds', () => {
+test('a timestamp that is indexed for min and max keeps its milliseconds', () => {
   const times = ['0001-01-01T00:00:00.001Z', '2026-08-14T09:30:00.123Z', '9999-12-31T23:59:59.999Z'];
   const [{ extreme }] = listEntries('custom', { name: [greatest, ...times] });
   expect(extreme.map(readDateMs)).toEqual([undefined, ...times.map(Date.parse)]);
 });
 
-test('an earlier magnitude tells the earliest and the latest date from the greatest number', () => {
+test('the earlier field `magnitude` tells the earliest and the latest date from the greatest number', () => {
   const dates = ['0001-01-01', '9999-12-31'];
   const [{ magnitude }] = listEntries('custom', { name: [greatest, ...dates] });
   expect(magnitude.map(readDateMs)).toEqual([undefined, ...dates.map(Date.parse)]);

@@ -6,7 +6,7 @@ const withTypos = (query, fields = ['planName']) => ({
 });
 const twoWords = withTypos('silvre clasic');
 
-test.each(['silvre', 'silvre clasic'])('"%s" gets the faster form', (text) => {
+test.each(['silvre', 'silvre clasic'])('the fuzzy search for "%s" gets the faster fuzzy_rewrite', (text) => {
   expect(toFastTypos({ query: withTypos(text) }, 1)).toMatchObject({
     query: { multi_match: { fuzzy_rewrite: 'constant_score_boolean' } },
   });
@@ -17,7 +17,7 @@ test.each([
   ['could exceed its share of the budget', withTypos('silvre clasic', [...'abcdef'])],
   ['would have to wait for a turn', withTypos('gld', [...'abc'])],
   ['has inner hits', { has_child: { type: 'benefit', query: twoWords, inner_hits: {} } }],
-])('a search that %s keeps its form', (_, query) => {
+])('a search that %s does not get the faster fuzzy_rewrite', (_, query) => {
   expect(toFastTypos({ query }, 1)).toBeUndefined();
 });
 

@@ -48,7 +48,7 @@ const listPaths = (fields: object, prefix = ''): string[] =>
     ...listPaths(field.fields ?? field.properties ?? {}, `${prefix}${name}.`),
   ]);
 
-test('every field that was added to the index after 1.2.0 has a marker', () => {
+test('every field that was added to the index after 1.2.0 is listed in fieldsByMarker', () => {
   const known = [unmarkedFields, ...fieldGroups.map((group) => fieldsByMarker[group])].join(' ').split(/\s+/);
   const withoutMarker = listPaths(properties).filter((path) => !known.includes(path));
   expect(withoutMarker, 'See "Add a searchable field" in CONTRIBUTING.md.').toEqual([]);

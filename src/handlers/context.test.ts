@@ -18,7 +18,7 @@ test('a token without organization is refused with the reason', () => {
   );
 });
 
-test('it sees all plans if it has the scope plans:admin, or if organizations are not separated', () => {
+test('a token sees all plans if it has the scope plans:admin, or if organizations are not separated', () => {
   const all = { org: undefined, all: true };
   expect(toCaller(of(true), principal(undefined, 'plans:admin'))).toEqual(all);
   expect(toCaller(of(false), principal(undefined, 'plans:read'))).toEqual(all);

@@ -26,7 +26,7 @@ test.each(forms)('%s names the revision, as a proxy may have changed the tag', (
   expect(evaluate({ 'if-match': tag }, '2')).toBe('failed');
 });
 
-test('a tag with anything else names no revision', () => {
+test('a malformed entity tag matches no revision', () => {
   for (const tag of [`"${revision}-x"`, `"x${revision}"`, '"-gzip"', '""']) {
     expect(evaluate({ 'if-match': tag }, revision)).toBe('failed');
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { findToday, toLongDay, toMonthAndDay } from './days.ts';
 
-test('writes a day in words, and leaves what is no day as it is', () => {
+test('writes a date in words, and leaves other text unchanged', () => {
   expect([toLongDay('2027-01-15'), toLongDay('2027-01-15', 'es'), toLongDay('soon')]).toEqual([
     'January 15, 2027',
     '15 de enero de 2027',

@@ -10,9 +10,12 @@ test.each([
   expect(hidePasswords(text)).toBe(hidden);
 });
 
-test.each(['http://host:9200/a@b', '{"url":"http://host:80","actor":"a@b"}'])('keeps %s', (text) => {
-  expect(hidePasswords(text)).toBe(text);
-});
+test.each(['http://host:9200/a@b', '{"url":"http://host:80","actor":"a@b"}'])(
+  'hidePasswords does not change %s, which has no password',
+  (text) => {
+    expect(hidePasswords(text)).toBe(text);
+  },
+);
 
 test('a log line has no password, whichever property holds it', () => {
   const script = `

@@ -8,7 +8,7 @@ test.each([
   ['did not go through', false, { delivered: at(20) }],
   ['may not have gone through', false, { relayed: at(5), delivered: at(8_000) }],
   ['unknown whether', false, { relayed: at(5) }],
-])('says "%s the queue"', (words, isQueue, times) => {
+])('a write\'s timeline is described with "%s the queue"', (words, isQueue, times) => {
   expect(findWriteRoute({ committed: at(0), ...times })).toEqual({
     isQueue,
     text: expect.stringContaining(words),

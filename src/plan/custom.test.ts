@@ -22,7 +22,7 @@ test.each([
   ['is removed beside one with the same code', 1, [benefit, twin], [twin]],
   ['is one of two that become one', 1, [benefit, twin], [{ ...benefit, objectId: 'c' }]],
   ['drops a field named constructor', 1, [{ ...benefit, custom: { constructor: 1 } }], [benefit]],
-])('a benefit that %s loses %d fields', (_, count, before, after) => {
+])('a benefit that %s loses %d custom fields', (_, count, before, after) => {
   expect(countRemovedCustom(withBenefits(...before), withBenefits(...after))).toBe(count);
 });
 

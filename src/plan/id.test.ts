@@ -51,7 +51,7 @@ test.each([
   expect(isReservedForOthers(org, id)).toBe(isReserved);
 });
 
-test("the start of an imported plan's id gives no right to the rest", () => {
+test("an object belongs to an imported plan only if its ID begins with the plan's whole ID", () => {
   expect(isPartOfImported('a:P-1:2027', 'a:P-1:2027:costs')).toBe(true);
   expect(isPartOfImported('a:P-1', 'a:P-1:2027')).toBe(false);
 });

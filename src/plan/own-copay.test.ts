@@ -10,6 +10,6 @@ test.each([
   ['a stated 0', 'own', 0, [], false],
   ['a stated 0 beside a benefit without a price', 'own', 0, [{ covered: true }], false],
   ['services of the older form', 'own', 0, undefined, false],
-])('whether the copay is unknown with %s', (_, objectId, copay, benefits, expected) => {
+])("decides whether a plan's copay is unknown, given %s", (_, objectId, copay, benefits, expected) => {
   expect(hasUnknownCopay({ objectId, planCostShares: { copay }, benefits })).toBe(expected);
 });

@@ -18,11 +18,11 @@ async function check(...results) {
   return { refusals: [...refusals, access.refusal], logged };
 }
 
-test('an outage lets the process start', async () => {
+test('an outage during the access check does not keep a process from starting', async () => {
   expect(await check(outage)).toEqual({ refusals: ['It has not answered yet.', undefined], logged: [] });
 });
 
-test('only a success ends a refusal, and each new reason is logged once', async () => {
+test('a refused access check is cleared only by a success, and each new reason is logged once', async () => {
   const down = 'It refused this process earlier, and is unavailable now.';
   expect(await check('401', '401', outage, '403', undefined)).toEqual({
     refusals: ['It has not answered yet.', '401', '401', down, '403', undefined],

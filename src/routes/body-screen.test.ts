@@ -7,7 +7,7 @@ const screen = new BodyScreen();
 const ask = (text, owner = 'a', signal = new AbortController().signal) =>
   screen.findRefusal({ bytes: Buffer.from(text), check, hint: 'A hint.' }, owner, signal);
 
-test('gives each body the verdict of the main thread', async () => {
+test('screening a body in a worker gives the same verdict as on the main thread', async () => {
   const refused = ['{"people":', '{} {}', '{"people":[],"people":[]}', '[]', '{"people":[{}],"a":1}'];
   expect(await Promise.all([...refused, '{"people":[{"age":40}]}'].map((text) => ask(text, text)))).toEqual([
     ...refused.map((text) => judgeBody(Buffer.from(text), check, 'A hint.')),

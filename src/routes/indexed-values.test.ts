@@ -27,7 +27,7 @@ function listFields(...types: string[]) {
 }
 const accepts = ($ref: string, value: string) => ajv.validate({ $ref }, value);
 
-test('no text with a lone surrogate, which has no UTF-8', () => {
+test('indexed text fields refuse lone surrogates, except exclusions and notes', () => {
   const fields = listFields('keyword', 'text');
   expect(fields.length).toBeGreaterThan(10);
   // These were released before they were indexed, so `planDocuments` repairs them instead.
@@ -37,7 +37,7 @@ test('no text with a lone surrogate, which has no UTF-8', () => {
   expect(fields.filter((field) => accepts(field, '\uD800') || accepts(field, 'a\uDFFFb'))).toEqual(repaired);
 });
 
-test('only days that exist, from year 1 to 9999', () => {
+test('indexed date fields accept only days that exist, from year 1 to 9999', () => {
   const fields = listFields('date');
   expect(fields.length).toBeGreaterThan(2);
   const invalid = [

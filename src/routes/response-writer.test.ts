@@ -15,7 +15,7 @@ test('each response has its own headers, and none of another', () => {
   }
 });
 
-test('a header that is invalid leaves nothing behind', () => {
+test('an invalid header leaks no header into the next response', () => {
   const responses = new SimilarResponses();
   expect(() => responses.create('', { etag: '"1"', location: 'a\nb' })).toThrow();
   expect(Object.fromEntries(responses.create('', { location: 'a' }).headers)).toMatchObject({

@@ -40,7 +40,7 @@ test.each([
     created({ gt: '2026-06-01', lt: '2026-06-10' }),
   ],
   [created({ lte: '2026-06-01T20:00:00-05:00' }), created({ lte: '2026-06-02' })],
-])('%j is read as %j, wherever a query can stand', (given, plain) => {
+])('the clause %j is normalized to %j, wherever a query is allowed', (given, plain) => {
   const around = (query, size) => ({
     size,
     query: { bool: { filter: [{ has_child: { type: 'benefit', query } }], must_not: query } },
@@ -75,6 +75,6 @@ test.each([
   { query: created({ gte: '01-02-2026', format: 'dd-MM-yyyy' }) },
   { query: created({ gte: '2026-06-01', time_zone: 'America/Chicago' }) },
   { query: { match_phrase: null }, sort: null, aggs: [null] },
-])('%j has no exact equivalent, and is refused', (search) => {
+])('the search %j has no exact equivalent, and is refused', (search) => {
   expect(judge(search)).toHaveProperty('faults');
 });

@@ -532,7 +532,7 @@ test.each([
   ],
   ['createdFrom=2026-02-30', 'createdFrom is a date that does not exist'],
   ['createdFrom=30.2.2026', 'createdFrom must be a valid date in the form yyyy-MM-dd'],
-])('has one true error for %s', async (query, expected) => {
+])('the invalid query string %s gets exactly one accurate error', async (query, expected) => {
   const { errors } = await readProblem(await send('GET', `/v1/plans?${query}`));
   expect(errors?.map(({ pointer, detail }) => `${pointer} ${detail}`)).toEqual([expected]);
 });

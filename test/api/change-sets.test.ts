@@ -60,7 +60,7 @@ test.each([
   expect(found).toEqual(plans.map(({ objectId }) => objectId));
 });
 
-test('earlier routes name a change set only on request', async () => {
+test('the routes for revisions and changes include change sets only on request', async () => {
   for (const route of [`${path}/revisions?limit=9`, `/v1/changes?since=${since}`]) {
     expect(JSON.stringify((await list(route)).items)).not.toContain('changeSet');
     expect(JSON.stringify((await list(`${route}&hasChangeSets=true`)).items)).toContain(

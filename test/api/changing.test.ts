@@ -379,7 +379,7 @@ describe('Idempotency-Key', () => {
     }
   });
 
-  test('that is empty repeats nothing', async () => {
+  test('that is empty replays no response', async () => {
     const { path } = await stored();
     const remove = () => call('DELETE', path, { headers: { 'if-match': '*', 'idempotency-key': '' } });
     expect([(await remove()).status, (await remove()).status]).toEqual([204, 404]);

@@ -36,7 +36,7 @@ test('a table export says that it lacks custom fields, and importing it keeps th
   expect(await read()).toEqual({ ...before, custom: everyKind, planType: 'EPO' });
 });
 
-test('a JSON export has them, and a field named state does not fool its filter', async () => {
+test('a JSON export has custom fields, and a field named state does not fool its filter', async () => {
   await run('export', '--out', 'out.ndjson', '--state', 'TX');
   expect(await file('out.ndjson').json()).toEqual(await read());
 });

@@ -136,7 +136,7 @@ test('an unknown property of a benefit or a service points to custom', async () 
   expect(await (await send('POST', '/v1/plans', plan)).json()).toMatchObject({ errors: [error, error] });
 });
 
-test('a partial plan replaces a list, keeps other fields, and takes no field for an ID', async () => {
+test('a partial plan replaces a custom list, keeps other fields, and treats custom.objectId as data', async () => {
   const { plan, path } = await create();
   const custom = { channels: ['web'], objectId: plan.planCostShares.objectId, copay: 1 };
   const added = { ...plan.benefits[0], objectId: `added-${unique()}`, code: 'other' };
@@ -248,7 +248,7 @@ describe('without a token', async () => {
     expect((await read(url)).items[0].plan).toEqual(plan);
   });
 
-  test('other plans keep their bytes and tags', async () => {
+  test('plans without custom fields keep their bytes and entity tags', async () => {
     expect(await (await visit(plain.path)).text()).toBe(await (await send('GET', plain.path)).text());
     expect((await visit(plain.path, { 'if-none-match': plain.created.headers.get('etag') })).status).toBe(
       304,

@@ -148,7 +148,7 @@ const doors = {
   },
 };
 
-test('every door leaves the same plans, conflicts, and credit while a colleague edits', async () => {
+test('every way to write plans gives the same plans, conflicts, and credit while a colleague edits', async () => {
   const results = [];
   for (const door of Object.values(doors)) {
     const org = await openOrg(wanted.map(() => start));
@@ -188,7 +188,7 @@ function startProxy(intercept) {
   return proxy.url.origin;
 }
 
-test('a colleague’s edit of one variant holds a table’s whole plan, even during the import', async () => {
+test('a colleague’s edit of one variant holds back a table’s whole plan, even during the import', async () => {
   const org = await openOrg([start, start, start]);
   await org.addNote(0, '01');
   const proxy = startProxy(async (_, body) => {
@@ -210,7 +210,7 @@ test('a colleague’s edit of one variant holds a table’s whole plan, even dur
   );
 });
 
-test('a variant that the API refuses holds its plan, also in a dry run', async () => {
+test('a variant that the API refuses holds back its whole plan, also in a dry run', async () => {
   const org = await openOrg([start]);
   const table = { 'plans.csv': toTables([raised])['plans.csv'].replace('HMO', 'H'.repeat(5_000)) };
   const preview = await org.run(table, ['--dry-run']);
@@ -261,7 +261,7 @@ test('without --replace, a plan is added whole or not at all, as its dry run say
   expect(await readStatuses(org)).toBe('409,409,409,422,422,422');
 });
 
-test('without --replace, a stored variant with other values holds the missing ones', async () => {
+test('without --replace, a stored variant with other values holds back the missing ones', async () => {
   const org = await openOrg([start]);
   const more = [...variants, '04', '05'];
   expect((await org.run(toTables([raised], more), [])).errors).toMatch(/add --replace.*5 plans failed/s);

@@ -104,7 +104,7 @@ test('a folder that is published from the store gives the same answers', async (
   expect(await markets.drugNames()).toEqual(await (await call('GET', '/v1/drug-names', { headers })).json());
 });
 
-test('the names are compressed for those who ask, and sent again only after a change', async () => {
+test('drug names are compressed on request, and sent again only after a change', async () => {
   const get = (more: Record<string, string>) =>
     fetch(`${api}/v1/drug-names`, { headers: { ...headers, ...more }, decompress: false });
   const [plain, packed] = [
@@ -125,7 +125,7 @@ test('the names are compressed for those who ask, and sent again only after a ch
   expect(await revalidate()).toEqual([304, 304]);
 });
 
-test('another organization can neither read nor change them', async () => {
+test('another organization can neither read nor change drug lists and drug names', async () => {
   const other = await authorize({ org: `${unique()}.example` });
   for (const path of [listsPath, '/v1/drug-names']) {
     const body = await (await call('GET', path, { headers })).json();

@@ -191,7 +191,7 @@ describe('a plan as of a time', () => {
     ['2016-12-31T23:59:60Z', 400],
     ['0000-01-01T00:00:00Z', 404],
     ['0896-11-27T23:05:58.9Z', 404],
-  ])('%s is %d', async (asOf, status) => {
+  ])('with asOf=%s gets the status %d', async (asOf, status) => {
     const { path } = await createAndPatch();
     expect((await read(path, asOf))[0]).toBe(status);
   });

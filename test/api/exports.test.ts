@@ -42,6 +42,9 @@ test('an export has all plans of the organization byte for byte, and a Change-To
   ]);
 });
 
-test.each(['1', '9007199254740991.1', '1.2', 'v2.x'])('an invalid mark is 400: %s', async (from) => {
-  expect((await read('GET', `?from=${from}`)).status).toBe(400);
-});
+test.each(['1', '9007199254740991.1', '1.2', 'v2.x'])(
+  'an export from the invalid position %s gets 400',
+  async (from) => {
+    expect((await read('GET', `?from=${from}`)).status).toBe(400);
+  },
+);

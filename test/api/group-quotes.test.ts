@@ -107,7 +107,7 @@ test.each([
   ['/county', { ...ichra, county: harris }],
   ['/planYear', { ...ichra, planYear: undefined }],
   ['/employees/0/name', { ...ichra, employees: [{ name: 'A', people }] }],
-])('refuses a wrong %s', async (pointer, body) => {
+])('a group quote with an invalid %s gets 422', async (pointer, body) => {
   const response = await post(body);
   expect([response.status, (await response.json()).errors[0].pointer]).toEqual([422, pointer]);
 });

@@ -76,7 +76,7 @@ test('a state and year is downloaded alone, and several in one export', async ()
   expect(exported).toEqual([[...three('OK 2027'), ...three('TX 2027')]]);
 });
 
-test('the decisions are the same as with all plans, also about those that have moved', async () => {
+test('an import decides the same from a filtered export as from all plans, also for plans that have moved', async () => {
   const move = async (id: string, state: string) => {
     const headers = {
       authorization: `Bearer ${await token({ org, subject: 'ann' })}`,

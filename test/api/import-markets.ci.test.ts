@@ -283,7 +283,7 @@ test('corrected files give the results of the corrected files alone, and keep ed
   ]);
 });
 
-test('a silver plan without rates is named, and leaves no benchmark', async () => {
+test('a silver plan without rates is reported, and leaves no benchmark', async () => {
   const org = await openOrg();
   const { code, errors } = await org.import({
     ...files,
@@ -377,7 +377,7 @@ test('JSON withdraws the source of a market only if it changes a plan, and there
   expect(await org.source()).toEqual({ publisher: 'CMS', landscape: 'unchecked', isEdited: true });
 });
 
-test('a market whose plan the API refuses does not agree', async () => {
+test('a market stays unchecked against the landscape file if the API refuses one of its plans', async () => {
   const org = await openOrg();
   using proxy = Bun.serve({
     hostname: '127.0.0.1',
@@ -409,7 +409,7 @@ test.each([
   expect(await org.benchmark()).toBe(430);
 });
 
-test('an edit of what was compared ends the agreement, also in a published folder, until it is undone', async () => {
+test('editing a checked value ends the agreement with the landscape file, also if published, until undone', async () => {
   const org = await openOrg();
   await org.import(checked);
   const [plan] = (await (await org.get('/v1/exports')).text()).split('\n', 1).map((line) => JSON.parse(line));

@@ -90,7 +90,7 @@ test('a write stores the same, and is quoted the same once insurance is on', asy
   expect(stored.quote.items.map(({ premium }) => premium)).toContain(432.1);
 });
 
-test('verify passes', async () => {
+test('verify passes with INSURANCE=off', async () => {
   const target = { api: withToken(role.url, await token({ org: off.org })), org: off.org };
   expect(await verifyInstallation({ ...target, print: () => {}, signal })).toBeString();
 });
@@ -104,7 +104,7 @@ test.each([
 });
 
 // Last, because it ends the process.
-test('of the insurance half, it has loaded only rules for writes', async () => {
+test('with INSURANCE=off, the API loads only the insurance rules that writes need', async () => {
   await role.stop();
   const modules = role.log().find(({ msg }) => msg === 'modules')['modules'] as string[];
   const folders = modules.flatMap((path) => /(?<=^insurance\/)(?!handlers\/).+(?=\/)/.exec(path) ?? []);

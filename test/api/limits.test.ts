@@ -82,7 +82,7 @@ test.each([
   ['GET', '/v1/plans/p/findings', 'searches', {}],
   ['GET', '/v1/plans/p?asOf=2026-03-01T00:00:00Z', 'searches', {}],
   ['POST', '/v1/plans/p/revisions/1/undo', 'searches', {}],
-])('%s %s counts among the %s of an organization', async (method, path, what, headers) => {
+])('%s %s counts toward the limit on %s of an organization', async (method, path, what, headers) => {
   const response = await send(method, path, undefined, headers);
   expect(response.status).toBe(429);
   expect(await response.json()).toMatchObject({ detail: expect.stringContaining(`0 open ${what}`) });

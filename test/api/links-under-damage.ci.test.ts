@@ -44,7 +44,7 @@ async function callHistory(method, { objectId, revision }, document?) {
 const dropFromHistory = (written) => callHistory('DELETE', written);
 const dropFromStream = ({ revision }) => redis.xdel(names.changes, `${revision}-0`);
 
-test('writes that Redis lost are passed over, and a recovered copy stands for its original', async () => {
+test('a revision’s ancestors skip writes that Redis lost, and a recovered copy counts as its original', async () => {
   const kept = await write(put(newPlan()));
   const folder = makeFolder();
   await planbase.untilAtRest();
@@ -109,7 +109,7 @@ test('recover revives a plan whose deletion is missing only if it is named', asy
   expect((await get(toPlan(created), { 'cache-control': 'no-cache' })).status).toBe(200);
 });
 
-test('an earlier loss proves nothing once the history has had a gap', async () => {
+test('recover does not revive a plan on the evidence of an earlier loss once the history has had a gap', async () => {
   const created = await write(put(newPlan()));
   await dropFromHistory(await write(remove(created)));
   await redis.del(names.key(`plan:${created.objectId}`));

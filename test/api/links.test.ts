@@ -14,7 +14,7 @@ const edited = await write({ ...patch(created, { planType: 'edited' }), marks: [
 const deleted = await write(remove(edited));
 const current = { 'change-token': `${deleted.revision}` };
 
-test('revisions have their links only on request', async () => {
+test('revisions include `base` and `marks` only with hasLinks=true', async () => {
   for (const url of [path, '/v1/revisions', `${path}/${edited.revision}`]) {
     const linked = await get(`${url}?hasLinks=true`, current);
     expect(linked.items?.[1] ?? linked).toMatchObject({ base: created.revision, marks: ['clean'] });
@@ -22,11 +22,11 @@ test('revisions have their links only on request', async () => {
   }
 });
 
-test('an empty list of marks is not stored', async () => {
+test('a revision does not store an empty list of `marks`', async () => {
   expect(await get(`${path}/${created.revision}?hasLinks=true`)).not.toHaveProperty('marks');
 });
 
-test('only its organization reads the base of a revision', async () => {
+test("only a plan's organization can read the base of its revision", async () => {
   const base = `${path}/${edited.revision}/base`;
   expect(await get(base)).toMatchObject({ revision: created.revision, base: 0, plan });
   expect((await get(`${path}/${created.revision}/base`)).status).toBe(204);
@@ -53,7 +53,7 @@ test("a link never names another organization's revision", async () => {
   expect((await other.get(`${path}/${revision}?hasLinks=true`)).base).toBe(0);
 });
 
-test('the lines of an import can have marks', async () => {
+test('an import line can set the `marks` of its revision', async () => {
   const plan = newPlan();
   const sendLine = (line) => send('POST', '/v1/imports', line, { 'content-type': 'application/x-ndjson' });
   const refused = await sendLine({ revision: 0, plan, marks: ['Not a mark'] });

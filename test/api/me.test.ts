@@ -4,7 +4,7 @@ import { api, authorize, call } from '../support/planbase.ts';
 test.each([
   ['plans:write', false],
   ['plans:admin', true],
-])('a token with only %s learns how it is read', async (scope, hasAllOrgs) => {
+])('/v1/me returns the organization and scopes of a token with only %s', async (scope, hasAllOrgs) => {
   const response = await call('GET', '/v1/me', { headers: await authorize({ org: 'me.example', scope }) });
   expect(response.headers.get('cache-control')).toBe('no-store');
   expect(await response.json()).toMatchObject({ org: 'me.example', hasAllOrgs, scopes: [scope] });

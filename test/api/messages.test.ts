@@ -49,7 +49,7 @@ describe('a rejected plan', () => {
     });
   });
 
-  test('is probably a mistake, and is only refused with `handling=strict`', async () => {
+  test('with merely doubtful values is refused only with `handling=strict`', async () => {
     const plan = { ...planNumber(unique()), state: 'XX', validFrom: '2026-02-01', validTo: '2026-01-31' };
     const errors = [
       { pointer: '/state', detail: 'is not the postal code of a US state or territory' },
@@ -88,7 +88,7 @@ describe('a rejected plan', () => {
     expect((await check(foreign)).status).toBe(403);
   });
 
-  test('by a patch says what the patch probably meant', async () => {
+  test('that results from a patch gets a hint at what the patch probably meant', async () => {
     const plan = planNumber(unique());
     expect((await call('POST', '/v1/plans', { body: plan })).status).toBe(201);
     const patch = async (type: string, body: object) => {

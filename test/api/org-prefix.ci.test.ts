@@ -52,7 +52,7 @@ test.each(['free', 'taken'])("every kind of write is refused another's %s ID", a
     expect(answer).toMatchObject(refusal);
 });
 
-test('a stored plan keeps its IDs, also through a deletion and its undo, but derives no more', async () => {
+test('a stored plan keeps IDs with a foreign prefix through a deletion and its undo, but gets no new ones', async () => {
   const plan = toPlan(`other.example:${unique()}:2027`);
   const stored = await storeEarlier(plan);
   const derived = { planCostShares: { ...plan.planCostShares, objectId: `${plan.objectId}:more` } };

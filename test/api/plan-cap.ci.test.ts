@@ -30,7 +30,7 @@ test('every way to add a plan stops at PLANS_PER_ORG, and an import goes on', as
   expect(lines.map((line) => JSON.parse(line).status)).toEqual([413, 200]);
 });
 
-test('an undo counts on the room that its own deletions make', async () => {
+test('an undo can restore a plan at PLANS_PER_ORG if it also deletes one', async () => {
   const { authorized, transact, newPlan } = await openOrg(base);
   const inSet = { headers: { 'change-set': 'swap' } };
   const second = newPlan();

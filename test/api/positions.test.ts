@@ -104,7 +104,7 @@ test.each([
   ['Remove quarter', 'quarter=2', 'TX/2027'],
   ['no county 40143 in TX', 'county=40143', 'TX/2027'],
   ['no state ZZ', '', 'ZZ/2027'],
-])('refuses with "%s"', async (detail, query, market) => {
+])('an invalid request for market positions gets 400 with "%s"', async (detail, query, market) => {
   const response = await get(query, {}, market);
   expect([response.status, (await response.json()).detail]).toEqual([400, expect.stringContaining(detail)]);
 });

@@ -71,12 +71,15 @@ const pipelined: readonly (readonly [string, (plan: string) => string, readonly 
 ];
 
 // The API alone does not respond to these writes: `src/routes/bare-answers.test.ts`.
-test.each(pipelined)('a write succeeds once, although %s follows', async (name, makeRequest, expected) => {
-  const plan = planNumber(`proxied-${name.replaceAll(' ', '-')}`);
-  const { statuses } = await sendAtOnce(proxy, makeRequest(JSON.stringify(plan)), expected.length);
-  expect(statuses).toEqual([...expected]);
-  expect(await countWrites(plan.objectId)).toBe(1);
-});
+test.each(pipelined)(
+  'a proxied write succeeds once, although %s follows on its connection',
+  async (name, makeRequest, expected) => {
+    const plan = planNumber(`proxied-${name.replaceAll(' ', '-')}`);
+    const { statuses } = await sendAtOnce(proxy, makeRequest(JSON.stringify(plan)), expected.length);
+    expect(statuses).toEqual([...expected]);
+    expect(await countWrites(plan.objectId)).toBe(1);
+  },
+);
 
 test('the proxy forwards heartbeats and events immediately', async () => {
   const importing = new RawConnection(proxy);

@@ -50,7 +50,7 @@ test('by default, every operation needs a token', async () => {
   expect(await (await fetch(`${api}/explore`)).text()).not.toContain('data-public-org');
 });
 
-test('with a public organization, only these operations work without one', async () => {
+test('with a public organization, only six operations for shoppers work without a token', async () => {
   expect(await findAdmitted(open.url)).toEqual([
     'createQuote',
     'findPlaces',
@@ -66,10 +66,13 @@ test('an invalid token is still refused', async () => {
   expect(await findAdmitted(open.url, { authorization: 'Bearer wrong' })).toEqual([]);
 });
 
-test.each(['asOf', '%61sOf'])('an earlier state needs a token (%s)', async (name) => {
-  const response = await fetch(`${open.url}/v1/plans/${ours.objectId}?${name}=2099-01-01T00:00:00Z`);
-  expect(response.status).toBe(401);
-});
+test.each(['asOf', '%61sOf'])(
+  'reading an earlier state of a public plan with %s needs a token',
+  async (name) => {
+    const response = await fetch(`${open.url}/v1/plans/${ours.objectId}?${name}=2099-01-01T00:00:00Z`);
+    expect(response.status).toBe(401);
+  },
+);
 
 test.each(['on', 'off'])('with AUTH_ORGS=%s, only the public organization is visible', async (setting) => {
   const { url } = setting === 'on' ? open : await startApi({ PUBLIC_ORG: org, AUTH_ORGS: setting });

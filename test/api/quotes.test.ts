@@ -99,7 +99,7 @@ test.each([
   ['/people/0/care/0/price', { people: [{ age: 40, care: [{ service: 'dialysis' }] }] }],
   ['/county', { county: '99999' }],
   ['/include', { credit: 300, include: ['byIncome'] }],
-])('refuses a wrong %s', async (pointer, more) => {
+])('a quote with an invalid %s gets 422', async (pointer, more) => {
   const response = await post({ ...household, ...more });
   expect([response.status, (await response.json()).errors[0].pointer]).toEqual([422, pointer]);
 });

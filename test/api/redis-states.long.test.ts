@@ -24,18 +24,21 @@ test.each([
   ['no permission for the keys', ['ACL', 'SETUSER', 'default', 'resetkeys', '~other:*'], '30', [write, read]],
   ['a read-only replica', ['REPLICAOF', '127.0.0.1', '1'], '1', [write]],
   ['too few replicas', ['CONFIG', 'SET', 'min-replicas-to-write', '2'], '1', [write]],
-] as const)('%s is 503', async (_name, [command, ...args], retryAfter, requests) => {
-  expect((await write()).status).toBe(201);
-  await admin.call(command, ...args);
-  try {
-    for (const request of requests) await expectUnavailable(request, retryAfter);
-  } finally {
-    await admin.call('ACL', 'SETUSER', 'default', '+@all', '~*');
-    await admin.call('REPLICAOF', 'NO', 'ONE');
-    await admin.call('CONFIG', 'SET', 'min-replicas-to-write', '0');
-  }
-  expect((await write()).status).toBe(201);
-});
+] as const)(
+  'the API responds with 503 to this state of Redis: %s',
+  async (_name, [command, ...args], retryAfter, requests) => {
+    expect((await write()).status).toBe(201);
+    await admin.call(command, ...args);
+    try {
+      for (const request of requests) await expectUnavailable(request, retryAfter);
+    } finally {
+      await admin.call('ACL', 'SETUSER', 'default', '+@all', '~*');
+      await admin.call('REPLICAOF', 'NO', 'ONE');
+      await admin.call('CONFIG', 'SET', 'min-replicas-to-write', '0');
+    }
+    expect((await write()).status).toBe(201);
+  },
+);
 
 test('a changed password is 503', async () => {
   await admin.call('CONFIG', 'SET', 'requirepass', 'secret');

@@ -66,7 +66,7 @@ afterAll(async () => {
   closeStore(store);
 });
 
-test('it writes a plan, patches a rate, and gets that in a list and a quote', async () => {
+test('handlers with the context of 1.1.0 write a plan, patch a rate, and list and quote it', async () => {
   await ask('createTransaction', { body: { writes: [put(plan)], updatesBenchmark: true } });
   const [{ ratingArea, counties }] = plan.premiums;
   const value = { premiums: [{ ratingArea, prices: { 25: 432.1 } }] };

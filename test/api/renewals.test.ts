@@ -64,7 +64,7 @@ test.each([
   ['/currentPlan', { county: '48339' }],
   ['/currentPlan', { currentPlan: `${org}:${old}-01:9999` }],
   ['/income', { previousIncome: 30_000 }],
-])('refuses a wrong %s: %j', async (pointer, more) => {
+])('a renewal with an invalid %s gets 422: %j', async (pointer, more) => {
   expect(await renew(more)).toMatchObject({ status: 422, errors: [{ pointer }] });
 });
 

@@ -142,7 +142,7 @@ test('a refused patch names the fault in its result, and an action that works', 
   });
 });
 
-test('small patches count with the size of their plans', async () => {
+test("small patches count toward a transaction's size limit with the size of their plans", async () => {
   const plans = [1, 2].map(() => largePlan({ objectId: unique(), services: 700, org }));
   const created = await Promise.all(plans.map((plan) => transact([put(plan)])));
   expect((await transact(created.map(({ items }) => patch(items[0], { planName: 'New' })))).status).toBe(413);

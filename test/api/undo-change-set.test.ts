@@ -56,7 +56,7 @@ async function open() {
   };
 }
 
-test('keeps all variants of a plan with a conflict, and undoes the others', async () => {
+test('an undo keeps all variants of a plan with a conflict, and reverts the other plans', async () => {
   const { transact, variants, edit, names, inSet, openUndo, get } = await open();
   const [changed, contested, deleted, created] = [10, 11, 12, 13].map((number) =>
     variants(number, { planName: 'Right' }),
@@ -100,7 +100,7 @@ test('undoes a plan that was written twice, and finds it undone the next time', 
   expect(await (await openUndo()).run()).toMatchObject({ unchanged: 6, left: 0, conflicts: [] });
 });
 
-test('splits what is too large between plans, and continues after a lost answer', async () => {
+test('a large undo is split between plans, and continues after a lost response', async () => {
   const { transact, variants, names, inSet, openUndo, send } = await open();
   const attributes = Object.fromEntries(Array.from({ length: 90 }, (_, at) => [`n${at}`, 'x'.repeat(990)]));
   const plans = Array.from({ length: 9 }, (_, at) => variants(10 + at, { planName: 'Wrong', attributes }));
@@ -160,19 +160,22 @@ async function openSwap() {
   return { ...own, one, other, readBoth };
 }
 
-test.each([1, 2, 3])('returns moved objects after an interruption before step %d', async (step) => {
-  const { one, other, readBoth, openUndo, atStep, undo } = await openSwap();
-  const swapped = await readBoth();
-  const cut = atStep(step, () => Promise.reject(new Error('cut')));
-  await expect((await openUndo({}, cut)).run()).rejects.toThrow('cut');
-  const resumed = await undo();
-  expect(resumed).toMatchObject({ reverted: step < 3 ? 2 : 1, conflicts: [] });
-  expect(await readBoth()).toEqual([one, other]);
-  await undo(resumed.id);
-  expect(await readBoth()).toEqual(swapped);
-});
+test.each([1, 2, 3])(
+  'an undo moves objects back to their plans after an interruption before step %d',
+  async (step) => {
+    const { one, other, readBoth, openUndo, atStep, undo } = await openSwap();
+    const swapped = await readBoth();
+    const cut = atStep(step, () => Promise.reject(new Error('cut')));
+    await expect((await openUndo({}, cut)).run()).rejects.toThrow('cut');
+    const resumed = await undo();
+    expect(resumed).toMatchObject({ reverted: step < 3 ? 2 : 1, conflicts: [] });
+    expect(await readBoth()).toEqual([one, other]);
+    await undo(resumed.id);
+    expect(await readBoth()).toEqual(swapped);
+  },
+);
 
-test('a resumed undo keeps the change set that it had before it ran, unless asked to continue', async () => {
+test('a resumed undo writes to its own change set, unless asked to continue the earlier one', async () => {
   const { openUndo, atStep, send } = await openSwap();
   const cut = atStep(2, () => Promise.reject(new Error('cut')));
   await expect((await openUndo({}, cut)).run()).rejects.toThrow('cut');
@@ -182,7 +185,7 @@ test('a resumed undo keeps the change set that it had before it ran, unless aske
   expect(await listWrites(send, { changeSet })).not.toBeEmpty();
 });
 
-test('a change that goes on after its undo gets a new undo', async () => {
+test('a change set that gets more writes after its undo gets a separate undo', async () => {
   const { transact, newPlan, names, inSet, undo } = await open();
   const plans = [newPlan({ planName: 'First' }), newPlan({ planName: 'Second' })];
   await transact([put(plans[0])], inSet);
@@ -192,7 +195,7 @@ test('a change that goes on after its undo gets a new undo', async () => {
   expect(await names(plans)).toEqual([undefined, 'Second']);
 });
 
-test('an undo after half of a redo is redone whole', async () => {
+test('an undo that follows a partial redo can be redone completely', async () => {
   const { transact, newPlan, edit, names, inSet, undo } = await open();
   const plans = [newPlan({ planName: 'Right' }), newPlan({ planName: 'Right' })];
   await transact(plans.map((plan) => put(plan)));
@@ -205,7 +208,7 @@ test('an undo after half of a redo is redone whole', async () => {
   expect(await names(plans)).toEqual(['Wrong', 'Wrong']);
 });
 
-test('takes back a swap although another plan now has the object that made room for it', async () => {
+test('undoes a swap of objects although another plan now has the object that was the placeholder', async () => {
   const { transact, newPlan, edit, read, inSet, undo } = await open();
   const [one, other, outsider] = [newPlan(), newPlan(), newPlan()];
   await transact([put(one), put(other)]);
@@ -217,7 +220,7 @@ test('takes back a swap although another plan now has the object that made room 
   for (const plan of [one, other, outsider]) expect((await read(plan.objectId)).plan).toEqual(plan);
 });
 
-test('says so if an edit comes between the steps, and the steps so far can be taken back', async () => {
+test('an undo reports an edit between its steps, and its finished steps can be undone', async () => {
   const { other, edit, readBoth, openUndo, atStep, undo } = await openSwap();
   const [swapped] = await readBoth();
   const rename = async () => {
@@ -235,7 +238,7 @@ test('says so if an edit comes between the steps, and the steps so far can be ta
   expect((await readBoth())[0]).toEqual(swapped);
 });
 
-test('keeps the plan that took an object if the one that gave it has a conflict', async () => {
+test('an undo keeps the plan that took an object if the one that gave it has a conflict', async () => {
   const { transact, newPlan, edit, get, inSet, undo } = await open();
   const [giver, taker] = [newPlan(), newPlan()];
   await transact([put(giver), put(taker)]);

@@ -158,7 +158,7 @@ describe('an audit finds', () => {
     });
   }
 
-  test('nothing else', () => {
+  test('nothing but the damage that the test has caused', () => {
     expect(found).toHaveLength([...expected.values()].flat().length);
   });
 });
@@ -170,7 +170,7 @@ test('the command counts the findings, and exits with 1', () => {
   ]);
 });
 
-test('an audit repairs all of this', async () => {
+test('audit --repair leaves no differences', async () => {
   const { code, lines } = await planbase.run('audit', '--repair', '--history');
   expect({ code, last: lines.at(-1) }).toEqual({ code: 0, last: 'No differences.' });
   await planbase.untilAtRest();

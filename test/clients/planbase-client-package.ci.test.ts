@@ -138,7 +138,7 @@ describe('with 300 plans', () => {
     expect(rates).toEqual([...plans.map(() => 412), ...plans.map(() => 400)]);
   });
 
-  test("the README's copy follows a deletion", async () => {
+  test("the README's program that copies plans applies a deletion", async () => {
     const output = join(folder, 'copy.log');
     await using _ = Bun.spawn([runtime, 'copy.js'], { ...(await toOptions(api)), stdout: Bun.file(output) });
     const untilPrinted = (text) =>

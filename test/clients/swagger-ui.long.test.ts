@@ -105,7 +105,7 @@ test.each(operations)('the examples of %s succeed', async (operationId) => {
   await close();
 });
 
-test('the examples do what they say', () => {
+test('the examples in Swagger UI have the effects that they describe', () => {
   const services = readBodies('patchPlan').map(({ linkedPlanServices }) => linkedPlanServices.length);
   expect([services[0], services[1], services.at(-1)]).toEqual([1, 2, 1]);
   expect(readBodies('undoRevision')).toEqual(readBodies('patchPlan').slice(-1));

@@ -37,7 +37,7 @@ describe.each([
   ['a redirect to another origin', redirecting, `A redirect to ${api} lost`],
   ['a URL that ends in /v1', `${api}/v1`, 'Remove /v1'],
 ])('%s', (_, url, cause) => {
-  test('is named by the client', async () => {
+  test('is reported as the cause by the client', async () => {
     const planbase = connect({ url, auth });
     await expect(planbase.plans.find('gold')).rejects.toThrow(cause);
     await expect(planbase.search({})).rejects.toThrow(cause);
@@ -48,7 +48,7 @@ describe.each([
     ['change-sets', []],
     ['import', [plan]],
     ['console', [queries]],
-  ])('is named by %s', async (name, operands) => {
+  ])('is reported as the cause by the command %s', async (name, operands) => {
     const { code, output, errors } = await run([name, ...operands], url);
     expect(output + errors).toContain(cause);
     expect(code).toBe(1);

@@ -480,7 +480,7 @@ const cleanClone = '/clean/planbase';
 const sampleHits = queries.map(({ hits }) => hits);
 let stoppedInstallation: string;
 
-test("the root file reads nothing of an installation's .env and secrets, and publishes only on 127.0.0.1", async () => {
+test("the root compose.yaml ignores an installation's .env and secrets, and publishes only on 127.0.0.1", async () => {
   const edits = [
     'NAME_PREFIX=edited',
     'ES_HEAP=edited',
@@ -497,7 +497,7 @@ test("the root file reads nothing of an installation's .env and secrets, and pub
   );
 });
 
-test('the root file starts everything in a clean clone, and Elasticsearch answers the eight queries', async () => {
+test('the root compose.yaml starts in a clean clone, and Elasticsearch answers the eight sample queries', async () => {
   await compose(engine, 'stop', '--timeout', '2');
   await compose(engine, 'create');
   stoppedInstallation = await describeInstallation(engine);
@@ -534,7 +534,7 @@ test('the root file starts everything in a clean clone, and Elasticsearch answer
   });
 });
 
-test('the root file has its data after down, and works although Kibana cannot start', async () => {
+test('the root compose.yaml keeps its data after down, and works although Kibana cannot start', async () => {
   const run = (...args: string[]) => composeRoot(engine, cleanClone, args);
   await run('down', '--timeout', '2');
   const takenPort = { PLANBASE_KIBANA_PORT: new URL(rootUrls.api).port };
@@ -547,7 +547,7 @@ test('the root file has its data after down, and works although Kibana cannot st
   await run('up', '--detach', '--wait');
 });
 
-test("the root file leaves an installation's containers, volumes, and images alone, even in its checkout", async () => {
+test("the root compose.yaml spares an installation's containers, volumes, and images, even in its checkout", async () => {
   await composeRoot(engine, '/planbase', [
     '--profile',
     'cli',

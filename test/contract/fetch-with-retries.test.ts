@@ -26,7 +26,7 @@ test('a request is repeated through an outage, each time with a new token', asyn
   expect(api.tokens).toEqual(['1', '2', '3', '4', '5', '6']);
 });
 
-test('a refusal and an expected status are read at once', async () => {
+test('a 500 and an expected status are returned without a retry', async () => {
   await using api = serve(500, 503);
   expect(await fetchWithRetries(api.request)).toBe('read 500');
   expect(await fetchWithRetries({ ...api.request, expected: [503] })).toBe('read 503');
@@ -44,7 +44,7 @@ test('a response that is incomplete or breaks off is requested again, but other 
   expect(api.tokens).toHaveLength(3);
 });
 
-test('the caller decides what a lasting outage means', async () => {
+test("the caller's handler decides the result once all retries have failed", async () => {
   await using api = serve(502, 503);
   expect(await fetchWithRetries(api.request, [0])).toBe('gave up after 503');
   await api[Symbol.asyncDispose]();

@@ -22,7 +22,7 @@ test('an API process that was frozen does not commit after the deadline', async 
   expect((await call('GET', `/v1/plans/${plan.objectId}`, { base })).status).toBe(404);
 });
 
-test('the total of the bank test survives API processes that die or freeze around their transactions', async () => {
+test('transfers between plans keep their total when API processes die or freeze around transactions', async () => {
   const api = { url: base, token: await token({ org: bankOrg }) };
   const bank = new Bank({ listApis: () => [api], store: planbase.redis.store, backupEveryMs: 50, seed: 1 });
   const stop = new AbortController();

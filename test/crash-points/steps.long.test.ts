@@ -150,7 +150,7 @@ async function untilIdle({ names, redis, untilAtRest }: Planbase): Promise<void>
 
 for (const [name, steps] of flows) {
   const [{ role, flow, way }] = steps as [(typeof steps)[number]];
-  test.concurrent(`${name}: ${steps.map(({ step }) => step).join(', ')}`, () =>
+  test.concurrent(`Redis and the index end up consistent: ${name}: ${steps.map(({ step }) => step).join(', ')}`, () =>
     onFree(async (planbase) => {
       await planbase.roles[role].stop();
       const run = way === 'kill after' ? runKilled : runFrozen;

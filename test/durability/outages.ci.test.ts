@@ -75,7 +75,7 @@ function during(name, variable, disturbance, check) {
   });
 }
 
-describe('without', () => {
+describe('the API degrades as expected without', () => {
   during('Redis', 'REDIS_URL', 'cut', async (notInMemory) => {
     await until('the cached plan is marked stale', waitMs, async () => {
       const response = await send('GET', path);

@@ -78,13 +78,13 @@ test('replicas come back if a frozen process drops them after the backlog', asyn
   late.signal('SIGKILL');
 });
 
-test('replicas come back if the request that drops them arrives after the label is gone', async () => {
+test('replicas come back if the request that drops them arrives after isFilling was cleared', async () => {
   await send('PUT', `/${await planbase.index()}/_settings`, { 'index.auto_expand_replicas': '0-0' });
   await planbase.replace('search-consumer');
   await untilReplicas(2);
 });
 
-test('replicas stay without the setting', async () => {
+test('by default, a backlog does not drop the replicas of the index', async () => {
   const { live, release } = await makeBacklog();
   // A process reconciles the indices before it is ready.
   await planbase.replace('search-consumer');

@@ -54,7 +54,7 @@ test('a new property and a new child type only need a change of the contract', a
     expect(await tree.run(process.execPath, ...step)).toMatchObject({ code: 0 });
 });
 
-test('both are typed in plans, patches and hits, and the sources still pass the type check', async () => {
+test('the new property and child are typed in plans, patches and hits, and the sources still compile', async () => {
   tree.write(
     'src/copay-max.test-d.ts',
     `import type { components } from './routes/generated/types.ts';

@@ -128,7 +128,7 @@ test('the eight queries run as they are pasted from Kibana, and stay as a draft'
   expect(await editor.inputValue()).toBe(`${pasted}GET`);
 });
 
-test('the copay is undone, and the plan deleted', async () => {
+test('an edit of a copay can be undone, and the plan deleted', async () => {
   await follow('Open this plan');
   await press(/^Undo.*well baby/);
   await see(/^Undone/);

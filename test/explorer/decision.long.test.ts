@@ -107,13 +107,16 @@ describe.each([
       /Earn more than \$63,840, and you’d pay back .*\$/,
     ],
     [[62, 62], '87000', /\$440 over the limit/, /At \$86,560 a year, you’d get a credit of \$/],
-  ])('at %j and $%s, the limit is on the first screen', async (ages, income, heading, text) => {
-    await open(address);
-    await fill(ages, income);
-    await seePlans();
-    expect(await title.innerText()).toMatch(heading);
-    expect(await screensTo(page.getByText(text).first())).toBeLessThan(0.9);
-  });
+  ])(
+    'with the ages %j and $%s, the income limit is on the first screen',
+    async (ages, income, heading, text) => {
+      await open(address);
+      await fill(ages, income);
+      await seePlans();
+      expect(await title.innerText()).toMatch(heading);
+      expect(await screensTo(page.getByText(text).first())).toBeLessThan(0.9);
+    },
+  );
 
   test('a monthly income, last year’s care and a spouse covered at work all reach the quote', async () => {
     const expected = await quote({
@@ -160,7 +163,7 @@ describe.each([
     expect(await screensTo(page.locator('.offer', { hasText: 'Silver 94' }).first())).toBeLessThan(1.5);
   });
 
-  test("in Spanish, the parent meets no English but the insurers' own", async () => {
+  test("in Spanish, the parent sees no English except the insurers' own texts", async () => {
     const seen: string[] = [];
     const read = async () => {
       // With all that is folded away, and without the names of plans and insurers.
@@ -322,7 +325,7 @@ test('going back from a plan returns to its place in the longer list', async () 
   }
 });
 
-test('a new quote inherits nothing, and the summary shows all that the old one had', async () => {
+test('the summary shows all inputs of a quote, and a new quote inherits none of them', async () => {
   await open(explore, `${parent}&previousIncome=90000&usesTobacco=0&pastUse=0_low&care=high`);
   await page
     .getByText(

@@ -71,7 +71,7 @@ test('searches all plans by service, with a keyboard alone', async () => {
   await expectGoodView(page);
 });
 
-test('widens a group with each tick, and narrows by the price of the service', async () => {
+test("each checked value of a facet widens the list, and a service's highest copay narrows it", async () => {
   await page.getByLabel(/^Gold/).check();
   await counted('4 plans');
   await chip('More').click();

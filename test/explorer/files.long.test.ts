@@ -162,7 +162,7 @@ async function changeAsOther(at: number, index: number, copay: number): Promise<
   expect(changed.status).toBe(200);
 }
 
-test('keeps back what somebody else has changed, until people decide otherwise', async () => {
+test('Files holds back a plan that somebody else has changed, until the user decides', async () => {
   await changeAsOther(1, 0, 34);
   const edited = edit(edit(workbook, '$20.00 Copay', '$21.00 Copay'), '$60.00 Copay', '$65.00 Copay');
   await drop(edited);

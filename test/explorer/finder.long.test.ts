@@ -62,7 +62,7 @@ const netPremium = `$${silver.netPremium.toFixed(2)}`;
 const wholePremium = `$${Math.round(silver.netPremium)} a month`;
 const credit = page.getByText(`after a tax credit of up to $${quote.subsidy.credit} a month`);
 
-test('six inputs lead to her plan with a keyboard alone', async () => {
+test('six inputs lead a shopper to a plan with a keyboard alone', async () => {
   await open('');
   for (const [label, text] of inputs) {
     await tabTo(page, page.getByLabel(label));
@@ -88,7 +88,7 @@ test('six inputs lead to her plan with a keyboard alone', async () => {
   await page.goBack();
 });
 
-test('lists each plan that she can buy once: the picks, and the rest by expected cost', async () => {
+test('the finder lists each available plan once: the picks, and the rest by expected cost', async () => {
   const picked = quote.picks.map(({ item }) => item.planName);
   await heading(`${9 - picked.length} more plans`).waitFor();
   const shown = await offers.getByRole('heading').allInnerTexts();
@@ -129,7 +129,7 @@ test('finds services by everyday words, and sends a drug to the search for drugs
   await offer('Bayou Lantern Silver').getByText('Mental health visit: $4 copay').waitFor();
 });
 
-test('adds what a named year or her own list would cost', async () => {
+test("the finder adds the cost of a preset year of care, or of the shopper's own list", async () => {
   await page.getByLabel('Care that you expect').selectOption('A lot of care');
   await offers.first().getByText('With only the care that you listed').waitFor();
   await page.getByLabel('Care that you expect').selectOption('Little care');
@@ -143,7 +143,7 @@ test('adds what a named year or her own list would cost', async () => {
   await button('See my plans').click();
 });
 
-test('compares plans in her variants', async () => {
+test('the finder compares plans in the variants for which the shopper qualifies', async () => {
   for (const name of ['Bayou Lantern Bronze', 'Bayou Lantern Silver', 'Paper Armadillo Gold'])
     await offer(name).getByRole('checkbox').check();
   await link('Compare').click();
@@ -152,7 +152,7 @@ test('compares plans in her variants', async () => {
   await page.goBack();
 });
 
-test('a copied link restores the view, with income and care only if she chooses', async () => {
+test('a copied link restores the view, with income and care only on request', async () => {
   await button('Copy link').click();
   const read = () => page.getByLabel('Link to this view').inputValue();
   const plain = await read();
@@ -175,7 +175,7 @@ test('a copied link restores the view, with income and care only if she chooses'
   );
 });
 
-test('a link in a new tab keeps her price, and no request has the household in its address', async () => {
+test("a link in a new tab keeps the shopper's price, and no request has the household in its address", async () => {
   const before = browser.requests.length;
   const opened = browser.context.waitForEvent('page');
   await offer('Bayou Lantern Silver').getByRole('link').first().click({ button: 'middle' });
@@ -189,7 +189,7 @@ test('a link in a new tab keeps her price, and no request has the household in i
   expect(sent.join()).not.toMatch(/77004|38000|age=/);
 });
 
-test('includes her children if she says that they get no CHIP', async () => {
+test('the finder includes children once the shopper says that they get no CHIP', async () => {
   await page.getByRole('button', { name: 'Not eligible?' }).click();
   await page.getByText('8 (no public program)').first().waitFor();
   await offer('Bayou Lantern Silver').getByText(wholePremium).waitFor({ state: 'detached' });
@@ -197,7 +197,7 @@ test('includes her children if she says that they get no CHIP', async () => {
   await credit.waitFor();
 });
 
-test('has dental plans, small-group plans and the other year in views of their own', async () => {
+test('the finder has dental plans, small-group plans and the other year in views of their own', async () => {
   await button('Filter').click();
   await page.getByLabel('Coverage type').selectOption('Dental plans');
   await button('Show 4 plans').click();
@@ -241,7 +241,7 @@ test('finds Houston, asks which county is meant, adds tobacco use, and says why 
   await page.getByText('plans are loaded for Franklin County, OH').waitFor();
 });
 
-test('a released link shows medical plans that these people can buy, with the limits of a family', async () => {
+test('a link from an earlier release shows the medical plans that a household can buy, with family limits', async () => {
   await open('county=48201&age=45&planYear=2026');
   await page.getByText('These are full prices for 2026').waitFor();
   expect(await offers.count()).toBe(9);

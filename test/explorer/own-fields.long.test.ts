@@ -166,7 +166,7 @@ test.each([
   await button(`Download ${rows.filter(isWanted).length} plans`).waitFor();
 });
 
-test('Query follows a referral, says so, and shows the named fields', async () => {
+test('the Query page reruns a search on /v1/elastic when referred there, and shows the searched fields', async () => {
   const run = async (query) => {
     await open('view=query&request={}');
     await page

@@ -125,7 +125,7 @@ test('custom fields are added, changed, and removed with their types', async () 
   expect((await readPlan()).custom).toEqual(custom);
 });
 
-test('Query has examples with paths after the eight, which find the sample plan without advice', async () => {
+test("the Query page's examples with paths find the sample plan without a warning", async () => {
   await page.getByRole('link', { name: 'Query' }).click();
   stored.push(`${org}:12xvxc345ssdsds-508`);
   await press('Add the sample plan');

@@ -75,7 +75,7 @@ test('the search shows the ID, and opens all variants with last year’s values'
   await page.getByLabel('Show last year').uncheck();
 });
 
-test('a typo is named while it is typed, and can be put back', async () => {
+test('a typo is reported while it is typed, and can be put back', async () => {
   await cell('Out-of-pocket maximum, Silver 94').fill('18000');
   const checks = page.getByRole('region', { name: 'Checks' });
   await checks.getByText('$18,000').first().waitFor();
@@ -134,7 +134,7 @@ test('the JSON of a variant gets the checks, and asks before it moves the benchm
   await button('Cost sharing').click();
 });
 
-test('rates change in all variants with one Save, after a word on the benchmark', async () => {
+test('rates change in all variants with one Save, after a notice about the benchmark', async () => {
   await button('Rates').click();
   await cell('Rating area 10').fill('+15%');
   await bar()
@@ -191,7 +191,7 @@ test('a save starts over if somebody writes just before it', async () => {
   expect([(await readVariants())[3].birthCost, (await readCopays('specialist'))[3]]).toEqual([7, 98]);
 });
 
-test('two people edit different cells and both edits survive; the same cell asks', async () => {
+test("two people's edits of different cells both survive, and edits of the same cell raise a question", async () => {
   const other = await openPage();
   await cell('Specialist visit, Silver (').fill('$91');
   await cell('Primary care visit, Silver (', other).fill('$41');

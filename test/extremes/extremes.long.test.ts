@@ -91,7 +91,7 @@ async function write(plan: Plan): Promise<Map<string, Record<string, unknown>>> 
   return documents;
 }
 
-test('texts, amounts and ids', async () => {
+test('extreme texts, amounts, and IDs are indexed unchanged', async () => {
   const plan = extremePlan();
   const documents = await write(plan);
   for (const { linkedService, planserviceCostShares: share } of plan.linkedPlanServices) {
@@ -100,7 +100,7 @@ test('texts, amounts and ids', async () => {
   }
 });
 
-test('organizations, types and days', async () => {
+test('extreme organizations, plan types, and dates are indexed unchanged', async () => {
   const short = texts.filter((text) => !/\p{Cc}/u.test(text)).map((text) => text.slice(0, 64));
   for (const [i, creationDate] of days.entries()) {
     const _org = [...`${short[i]}org`, ...'\u{10FFFD}'.repeat(255)].slice(0, 60).join('');
@@ -113,13 +113,13 @@ test('organizations, types and days', async () => {
   }
 });
 
-test('ids of the maximum length', async () => {
+test('a plan with an ID of the maximum length is indexed', async () => {
   const start = unique();
   const objectId = start + '\u{10FFFD}'.repeat(maxIdLength - start.length);
   await write({ ...planNumber(unique()), objectId });
 });
 
-test('ids that look like lists can be repaired', async () => {
+test('a repair finds the documents of a plan whose ID contains commas', async () => {
   const client = openSearch((process.env['ELASTICSEARCH_URLS'] ?? '').split(','), 20_000);
   try {
     for (const start of ['a,b', ' e', 'f,', '_all']) {

@@ -32,7 +32,7 @@ await importAll(`${url}/v1/imports`, await token({ org: busyOrg.org }), makeLine
 await planbase.create(modestOrg.plan('only', { planName: 'Physical' }), modestOrg.headers);
 await planbase.untilAtRest();
 
-test('a scroll reads 2,000 plans of 26 KB, which one search is refused', async () => {
+test('a scroll reads 2,000 plans of 26 KB, which are too many for one search', async () => {
   const query = { term: { state: 'TX' } };
   expect((await busy.search({ query, size: 2_000 })).body.error.reason).toContain('use a scroll');
   const ids = [];

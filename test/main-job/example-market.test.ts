@@ -67,12 +67,12 @@ test.each(['low', 'medium', 'high', 'diabetes', 'birth'])(
   },
 );
 
-test('one of its plans is replaced in 2027', async () => {
+test('one plan of the example market is replaced in 2027', async () => {
   const { renewal } = await quote({ currentPlan: `${org}:98103TX0010009:2026` });
   expect(renewal).toMatchObject({ status: 'other-plan', planName: 'Tin Windmill Silver' });
 });
 
-test('its drug lists differ, and one of them changes in 2027', async () => {
+test("the example market's drug lists differ, and one of them changes in 2027", async () => {
   const people = [
     {
       age: 40,
@@ -88,7 +88,7 @@ test('its drug lists differ, and one of them changes in 2027', async () => {
   expect(renewal?.drugs).toMatchObject([{ change: 'none' }, { change: 'other-tier' }]);
 });
 
-test('it has dental and small-group plans', async () => {
+test('the example market has dental and small-group plans', async () => {
   expect((await quote({ coverage: 'dental' })).total).toBe(4);
   expect((await quote({ market: 'small-group', effectiveDate: '2027-07-01' })).total).toBe(4);
 });

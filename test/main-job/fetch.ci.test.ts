@@ -155,7 +155,7 @@ test('one state replaces the examples and gives a tax credit, also without the o
   expect(await quote()).toMatchObject({ subsidy: { status: 'estimated' }, total: 2 });
 });
 
-test('run again, it downloads only a corrected file, updates the stored plans, and adds the other states', async () => {
+test('a second fetch downloads only a corrected file, updates the stored plans, and adds the other states', async () => {
   publishRates(410);
   const { code } = await runFetch(['2027', '--wait']);
   expect([code, server.statuses]).toEqual([0, [304, 304, 200, 304, 304, 404, 404, 304]]);

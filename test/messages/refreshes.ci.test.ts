@@ -25,7 +25,7 @@ test('by default, a consumer refreshes the index whether or not anybody looks', 
   expect(await countListeners()).toBe(0);
 });
 
-test('with IDLE_REFRESH_MS, it listens for searches, and still refreshes without any', async () => {
+test('with IDLE_REFRESH_MS, a consumer listens for searches, and still refreshes without any', async () => {
   await planbase.roles['search-consumer'].stop();
   await planbase.replace('search-consumer', { IDLE_REFRESH_MS: '1000' });
   await until('the consumer listens', waitMs, async () => (await countListeners()) === 1);

@@ -211,7 +211,7 @@ test('recover gives no advice about markets if no plan is in one', async () => {
   expect(await run('recover')).toEqual({ code: 0, said: 'No plans are lost.\n' });
 });
 
-test('a lost undo has no label, and after recover its deletion is marked and its label is partial', async () => {
+test('a change set whose undo was lost is not shown as undone, and after recover as partly undone', async () => {
   const send = (method, path, body, headers) =>
     whenVisible(() =>
       call(method, path, { base: roles.api.url, body, headers: { ...authorized, ...headers } }),

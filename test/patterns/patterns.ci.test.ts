@@ -66,7 +66,7 @@ describe('every regular expression takes linear time', () => {
     600_000,
   );
 
-  test('and no other is built at run time', () => {
+  test('and only the known ones are built at run time', () => {
     // The format `regex` of ajv-formats: it is bundled, but no schema uses it.
     expect(dynamic.toSorted()).toEqual([
       `${composed.at} in no function`,

@@ -89,21 +89,24 @@ test.each([
   ['a full first page', { size: 4 }, 0],
   ['a short first page without a total', { size: 5, track_total_hits: false }, 0],
   ['a full page in another process', { size: 2 }, 1],
-])('a scroll that has ended with %s gives way, and still has its empty page', async (_, options, turns) => {
-  const query = { ids: { values: ids.slice(0, 4) } };
-  const first = await other.send('POST', '/_search?scroll=30m', { query, ...options });
-  const last = turns === 0 ? first : await turn(one, first);
-  await until('the slot is taken over', 10_000, async () => {
-    const { id } = (await other.send('POST', '/plans/_pit?keep_alive=1m')).body;
-    return id !== undefined && (await other.send('DELETE', '/_pit', { id })).status === 200;
-  });
-  for (const api of [one, other, one])
-    expect((await turn(api, last)).body.hits).toEqual({
-      total: first.body.hits.total,
-      max_score: null,
-      hits: [],
+])(
+  'a scroll that has ended with %s gives up its slot, and still returns its empty page',
+  async (_, options, turns) => {
+    const query = { ids: { values: ids.slice(0, 4) } };
+    const first = await other.send('POST', '/_search?scroll=30m', { query, ...options });
+    const last = turns === 0 ? first : await turn(one, first);
+    await until('the slot is taken over', 10_000, async () => {
+      const { id } = (await other.send('POST', '/plans/_pit?keep_alive=1m')).body;
+      return id !== undefined && (await other.send('DELETE', '/_pit', { id })).status === 200;
     });
-});
+    for (const api of [one, other, one])
+      expect((await turn(api, last)).body.hits).toEqual({
+        total: first.body.hits.total,
+        max_score: null,
+        hits: [],
+      });
+  },
+);
 
 test("a page in another process sets a scroll's lifetime, after which its slot is free", async () => {
   const start = (body = {}) => other.send('POST', '/_search?scroll=30m', body);
@@ -134,7 +137,7 @@ test('a value that is written between the two searches of a histogram does not v
   expect(aggregations.ranks.buckets).toEqual([{ key: 0, doc_count: hits.total.value }]);
 });
 
-test('a search that only a trial in the live index would admit is refused in a point in time', async () => {
+test('a costly search that needs a trial run in the live index is refused in a point in time', async () => {
   const inner = {
     terms: { field: 'planType', size: 1 },
     aggs: { spread: { percentiles: { field: 'planYear' } } },

@@ -20,7 +20,7 @@ test.each([
     { range: { [deductible]: { gt: 500, lte: 2500.5 } } },
   ],
   [{ planYear: { from: null, to: null } }, { exists: { field: 'planYear' } }],
-])('the range %j means %j', async (range, query) => {
+])('the range %j finds the same plans as %j in a plain index', async (range, query) => {
   expect(listIds(await search({ ...all, query: { range } }))).toEqual(
     listIds(await searchPlain({ ...all, query })),
   );

@@ -73,7 +73,7 @@ test('neither the examples nor files without their benefits replace a whole mark
   expect(readAll(join(folder, 'site'))).toEqual(before);
 });
 
-test('an unreadable rate is named with its place, and with --strict nothing is published', async () => {
+test('an unreadable rate is reported with its place, and with --strict nothing is published', async () => {
   const { folder, names } = withFiles(makeMarketFiles([400, 'much', 500]));
   const isNamed = { code: 1, errors: expect.stringMatching(/rates\.csv.*\b3\b.*much/) };
   expect(await planbase(folder, ['publish', 'site', ...names, '--strict'])).toMatchObject(isNamed);

@@ -109,7 +109,7 @@ test.each([
     toWhole([makePlan(1, 410), two, other], checked('differs')),
     "no longer agree with CMS's",
   ],
-])('a market is held if %s, until that is confirmed', async (_, plans, worse, reason) => {
+])('publishing holds back a market if %s, until that is confirmed', async (_, plans, worse, reason) => {
   const { folder, run } = await open(toWhole(plans, checked('agrees')));
   const before = readAll(folder);
   for (const isEverything of [false, true]) {
@@ -131,7 +131,7 @@ test.each([
   ['the rates are not checked', all, toWhole(all)],
   ['the same plans now differ from the landscape file', all, toWhole(all, checked('differs'))],
   ['it loses what no quote uses', all.map(withExtras), toWhole(all)],
-])('a market is not worse if %s', async (_, plans, next) => {
+])('publishing replaces a market without confirmation if %s', async (_, plans, next) => {
   const { run } = await open(toWhole(plans, checked('agrees')));
   expect(await run(next)).toMatchObject([{ result: 'replaced', reasons: [] }]);
 });
@@ -185,7 +185,7 @@ test.each([
     'agrees',
     'the expected cost of care in 27',
   ],
-])('a market goes ahead, and says what changes, if %s', async (_, plans, landscape, text) => {
+])('publishing replaces a market, and reports the changes, if %s', async (_, plans, landscape, text) => {
   const { run } = await open(toWhole(many));
   const [{ result, comparison }] = await run(toWhole(plans, checked(landscape)));
   expect([result, comparison.changes.join()]).toEqual(['replaced', has(text)]);
@@ -218,12 +218,12 @@ test.each([
     checked('agrees'),
   ],
   ['zipCodes would shrink from 3 entries to 1', many, { zipCodes: zipCodes.slice(2) }],
-])('a market is held for one reason: %s', async (reason, plans, declared) => {
+])('publishing holds back a market with this single reason: %s', async (reason, plans, declared) => {
   const { run } = await open(toWhole(many, { zipCodes }));
   expect(await run(toWhole(plans, declared))).toMatchObject([{ result: 'held', reasons: [has(reason)] }]);
 });
 
-test('a held market keeps its drug lists, crosswalk and places, while another goes ahead', async () => {
+test('a market that is held back keeps its drug lists, crosswalk and places, while another is published', async () => {
   const declare = (county: string) => ({
     crosswalk: [{ from: '11111TX0010009', to: '11111TX0010001', counties: [county] }],
     zipCodes: [{ zipCode: '77004', counties: [county] }],
@@ -237,7 +237,7 @@ test('a held market keeps its drug lists, crosswalk and places, while another go
   expect([contents.markets.slice(1), contents.places]).toEqual([markets, places]);
 });
 
-test('a store takes away neither markets nor drug data unasked', async () => {
+test('publishing from a store removes markets and drug data only on request', async () => {
   const { folder, run, read } = await open(withDrugs(toWhole([...all, oklahoma])));
   const before = readAll(folder);
   expect(await run(toWhole(all), { isEverything: true })).toMatchObject([
@@ -254,7 +254,7 @@ test('a store takes away neither markets nor drug data unasked', async () => {
   expect([markets.length, markets[0].drugLists, drugNames]).toEqual([1, undefined, undefined]);
 });
 
-test('anything replaces the examples, and they join no real plans', async () => {
+test('real plans replace the published examples, and examples are never added to real plans', async () => {
   const { folder, run } = await open(toExamples());
   expect(toResults(await run(toEdition([oklahoma]), { isEverything: true }))).toEqual([
     'OK 2027 new',

@@ -62,7 +62,7 @@ test('the form takes drugs before the first quote', async () => {
   await visit.getByText('1 of 1 covered').first().waitFor();
 });
 
-test('the filter keeps the plans that cover them all, also after a reload', async () => {
+test('the filter "Covers all my drugs" keeps only such plans, also after a reload', async () => {
   await page.getByRole('button', { name: 'Filter' }).click();
   await sheet.getByLabel('Covers all my drugs').check();
   await page.reload();
@@ -90,7 +90,7 @@ test('a renewal says what changes, and so does its proposal, on one page', async
   expect((await page.pdf({ format: 'Letter' })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
 });
 
-test("a plan's page has them in Spanish", async () => {
+test("a plan's page shows the shopper's drugs in Spanish", async () => {
   await page.goto(`${host.url}#lang=es&zipCode=77004&age=52&${drugs}&plan=${after}`);
   await expectIn(page.getByRole('region', { name: 'Medicamentos recetados' }), 'Solo se cubre el genérico');
   expect(await page.getByRole('main').textContent()).not.toMatch(/This plan|Drugs are priced/);

@@ -111,42 +111,45 @@ function prepare(household) {
   };
 }
 
-test.each(households)('%j', async (household) => {
-  const askAll = prepare(household);
-  const lawful = new Map(days.map((day) => [day, listLawfulStarts(day, household)]));
-  for (const today of days) {
-    const { start, terminalStart, calendar, row, page, letter, terminal } = await askAll(today);
-    const { deadline, opens } = calendar;
-    const expectAll = (words) => {
-      for (const text of [page, letter, terminal]) expect(text, today).toMatch(words);
-    };
-    expect([row.deadline, toFirstDay(row.quote)], today).toEqual([deadline, start]);
-    expect(terminalStart, today).toBe(start);
-    // An exchange may start a plan in the month of a loss, if it is chosen before that month.
-    const { coverageEnds: end } = household;
-    if (end && !shift(end, 1).endsWith('-01') && today.slice(0, 7) < end.slice(0, 7)) {
-      const first = `${end.slice(0, 7)}-01`;
-      expectAll(`by ${name(shift(first, -1))} gives coverage from ${name(first)}`);
-    } else expect(page, today).not.toContain('ask the Marketplace');
-    const possible = lawful.get(today);
-    expect(
-      possible.filter((day) => day < start && day > (household.coverageEnds ?? '')),
-      today,
-    ).toEqual([]);
-    if (deadline !== undefined) {
-      const left = days.filter((day) => day >= today && day >= opens && day <= deadline);
-      expect(left.length > 0 && left.every((day) => lawful.get(day).includes(start)), today).toBe(true);
-      expect(today >= opens, today).toBe(possible.includes(start));
-      expectAll(new RegExp(`by ${name(deadline)}\\b.* ${name(start)}\\.`));
-    } else if (household.state === 'NY' && today <= '2027-01-31') {
-      expectAll('Check the deadline');
-    } else {
-      expect(possible, today).toEqual([]);
-      expect(describeClient(row).title, today).not.toMatch(/Switching saves|Choose a|plan costs/);
-      const [afterMedicaid] = household.state === 'TX' ? listLawfulStarts(today, household, 90) : [];
-      if (afterMedicaid) expectAll(new RegExp(`you have 90 days.* from ${name(afterMedicaid)}`));
-      else if (today < '2027-11-01') expectAll(/takes a life event.*November 1/);
-      else expectAll(today < '2028' ? 'time to enroll for 2028' : /2027 is over|2027 has ended/);
+test.each(households)(
+  'on every day, the page, the letter, and the terminal give lawful enrollment dates for %j',
+  async (household) => {
+    const askAll = prepare(household);
+    const lawful = new Map(days.map((day) => [day, listLawfulStarts(day, household)]));
+    for (const today of days) {
+      const { start, terminalStart, calendar, row, page, letter, terminal } = await askAll(today);
+      const { deadline, opens } = calendar;
+      const expectAll = (words) => {
+        for (const text of [page, letter, terminal]) expect(text, today).toMatch(words);
+      };
+      expect([row.deadline, toFirstDay(row.quote)], today).toEqual([deadline, start]);
+      expect(terminalStart, today).toBe(start);
+      // An exchange may start a plan in the month of a loss, if it is chosen before that month.
+      const { coverageEnds: end } = household;
+      if (end && !shift(end, 1).endsWith('-01') && today.slice(0, 7) < end.slice(0, 7)) {
+        const first = `${end.slice(0, 7)}-01`;
+        expectAll(`by ${name(shift(first, -1))} gives coverage from ${name(first)}`);
+      } else expect(page, today).not.toContain('ask the Marketplace');
+      const possible = lawful.get(today);
+      expect(
+        possible.filter((day) => day < start && day > (household.coverageEnds ?? '')),
+        today,
+      ).toEqual([]);
+      if (deadline !== undefined) {
+        const left = days.filter((day) => day >= today && day >= opens && day <= deadline);
+        expect(left.length > 0 && left.every((day) => lawful.get(day).includes(start)), today).toBe(true);
+        expect(today >= opens, today).toBe(possible.includes(start));
+        expectAll(new RegExp(`by ${name(deadline)}\\b.* ${name(start)}\\.`));
+      } else if (household.state === 'NY' && today <= '2027-01-31') {
+        expectAll('Check the deadline');
+      } else {
+        expect(possible, today).toEqual([]);
+        expect(describeClient(row).title, today).not.toMatch(/Switching saves|Choose a|plan costs/);
+        const [afterMedicaid] = household.state === 'TX' ? listLawfulStarts(today, household, 90) : [];
+        if (afterMedicaid) expectAll(new RegExp(`you have 90 days.* from ${name(afterMedicaid)}`));
+        else if (today < '2027-11-01') expectAll(/takes a life event.*November 1/);
+        else expectAll(today < '2028' ? 'time to enroll for 2028' : /2027 is over|2027 has ended/);
+      }
     }
-  }
-});
+  },
+);

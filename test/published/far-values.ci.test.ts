@@ -151,7 +151,7 @@ const changes = fc.record({
 });
 
 test.each(columns)(
-  'if $column moves far, the answers stay, or the market is held, or the landscape file has the value',
+  'a large change of $column alters no answer, is held back, or is confirmed by the landscape file',
   async ({ file, column }) => {
     const property = fc.asyncProperty(changes, async ({ factor, chosen, age, variant = '', landscape }) => {
       const isChosen = ({ PlanId, Age }) =>
@@ -187,7 +187,7 @@ test.each([
   ['whole age curves', scale('rates', 'IndividualRate', 0.5)],
   ['EHB shares', scale('plans', 'EHBPercentTotalPremium', 0.5)],
   ['maximums', scale('plans', 'TEHBInnTier1IndividualMOOP', 0.5, isGold)],
-])('the landscape file confirms %s', async (_, tables) => {
+])('a large change of %s is published only if the landscape file confirms it', async (_, tables) => {
   const site = copySite();
   expect(await publish(site, tables, undefined)).toMatchObject({ result: 'held' });
   expect(await publish(site, tables, tables)).toMatchObject({ result: 'replaced', reasons: [] });
@@ -205,7 +205,7 @@ test.each([
     'remove premiums of 11 plan variants in Harris County',
     { ...original, areas: [{ ...original.areas[0], County: '48113' }] },
   ],
-])('the reason for a hold says: %s', async (reason, tables) => {
+])('a market is held back with a reason that contains: %s', async (reason, tables) => {
   expect((await publish(copySite(), tables, undefined)).reasons.join()).toContain(reason);
 });
 
@@ -238,7 +238,7 @@ test.each([
   ['a coinsurance to a fraction', [coinsurance(20)], [coinsurance(0.2)], isLast, '(0.2 to 0.002)'],
   ['a coinsurance to the share of the insurer', [coinsurance(20)], [coinsurance(80)], isLast, '(0.2 to 0.8)'],
 ])(
-  'a correction passes if it moves a few plans to ordinary amounts: %s',
+  'a correction is published only if it moves a few plans to ordinary amounts: %s',
   async (_, from, to, isChosen, reason) => {
     const site = makeFolder();
     await publish(site, withPrices(from, isChosen), original);
@@ -248,7 +248,7 @@ test.each([
   },
 );
 
-test('held plans agree only as long as they pass the check themselves', async () => {
+test('a market that is held back agrees with the landscape file only while its published plans do', async () => {
   const site = copySite();
   const [files, { answers }] = [readAll(site), await ask(site)];
   const [wrong, corrected] = [0.1, 1.1].map((factor) => scale('rates', 'IndividualRate', factor));

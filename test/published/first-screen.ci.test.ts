@@ -60,7 +60,7 @@ async function expectNoJump() {
   expect([await readState(), await page.evaluate('takeShifts()')]).toEqual([before, []]);
 }
 
-test('the list follows the first screen, and nothing moves', async () => {
+test('the list of plans is rendered after the first screen, without a layout shift', async () => {
   await visit();
   expect([await rows.count(), await page.locator('.next').count()]).toEqual([0, 1]);
   await expectNoJump();
@@ -104,7 +104,7 @@ test.each([
   ['printing', () => page.pdf()],
   ['a key', () => page.keyboard.press('Tab')],
   ['scrolling', () => page.evaluate('scrollBy(0, 50)')],
-])('%s gets the list at once', async (_, use) => {
+])('%s renders the deferred list of plans at once', async (_, use) => {
   await visit();
   expect(await rows.count()).toBe(0);
   await use();

@@ -69,7 +69,7 @@ test.each([
   ['another county', { county: counties.OK }, 5],
   ['contents that are gone', { contents: 'a'.repeat(20), zipCode: '77004' }, 18],
   ['contents outside of the folder', { contents: '../outside' }, 2],
-])('a guess with %s does not change the quote', async (_, guess, count) => {
+])('prefetching files with %s does not change the quote', async (_, guess, count) => {
   const { early, items } = await visit({ zipCode: '77004' }, { guess });
   expect([early.length, items.length]).toEqual([count, 20]);
 });

@@ -36,7 +36,7 @@ test("the README's examples, and the types that 06dd27fa exported, compile under
   expect([exitCode, String(stdout)]).toEqual([0, '']);
 });
 
-test('it reads a plan, searches drugs, lists the markets, and gives the credits', async () => {
+test('planbase-quotes reads a plan, searches drugs, lists the markets, and gives the credits', async () => {
   const markets = await openMarkets(join(folder, 'site'));
   const [{ objectId, planName }] = (await markets.quote({ zipCode: '77004', people: [{ age: 34 }] })).items;
   expect(await markets.plan(objectId)).toMatchObject({ objectId, planName, premiums: expect.any(Array) });
@@ -61,7 +61,7 @@ test("a refusal is a ProblemError with only the problem's properties", async () 
     await expect(openMarkets(folder, { maxBytes })).rejects.toThrow('maxBytes');
 });
 
-test("an answer is plain JSON, and the caller's own", async () => {
+test('planbase-quotes returns plain JSON, which a caller can change without affecting later quotes', async () => {
   const markets = await openMarkets(join(folder, 'site'));
   const request = { zipCode: '77004', people: [{ age: 34 }], include: ['careYears'] };
   const answer = await markets.quote(request);

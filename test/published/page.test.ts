@@ -97,7 +97,7 @@ test('plans are ranked in their rating areas', async () => {
   await expectShown('1 silver plan from Tin Windmill', 678.25, 645.95);
 });
 
-test('every request was for a file of the folder, and told nothing about anyone', () => {
+test('the page has requested only published files, and has sent no personal data', () => {
   const files = new Set(['', ...Object.keys(readAll(folder))].map((path) => host.url + path));
   const sent = [...host.visits.map(({ url }) => url), ...browser.requests.map((request) => request.url())];
   expect(sent.filter((url) => !files.has(url) && !url.startsWith('blob:'))).toEqual([]);

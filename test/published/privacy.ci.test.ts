@@ -133,7 +133,7 @@ test('after New quote, nothing is stored, and neither Back, a reload nor the pla
   await expectShown(unrelated, '$28,123 a year');
 });
 
-test('a browser that denies its storage quotes, goes back and erases', async () => {
+test('quotes, Back, and New quote work in a browser that blocks sessionStorage', async () => {
   const deny =
     "Object.defineProperty(window, 'sessionStorage', { get() { throw new DOMException('denied'); } })";
   const page = await open(siteA, deny);

@@ -195,7 +195,7 @@ describe('memory', () => {
     expect([await price(), host.requests.length > 0]).toEqual([400, isDownloaded]);
   });
 
-  test('the least recently used group leaves, and one that is too large pushes out no other', async () => {
+  test('the least recently used group of plans is evicted, and an oversized one evicts no other', async () => {
     const cache = new Cache();
     const loaded: string[] = [];
     for (const name of 'abacXacb') {
@@ -219,7 +219,7 @@ describe("a site's age", async () => {
     ['an old check', first, { date: '2027-03-01', checked: date }, '2027-03-02', { uncheckedSince: date }],
     ['the examples', examples, { date }, '2027-12-30', {}],
     ['an ended year', first, { checked: '2028-01-01' }, '2028-01-02', { endedYear: 2027 }],
-  ])('%s', async (_, files, manifest, today, expected) => {
+  ])('is reported only if the site is outdated: %s', async (_, files, manifest, today, expected) => {
     const folder = await openFolder(toReadFile({ files: withManifest(files, manifest) }));
     expect(await readAge(new PublishedMarkets(folder), new Date(today))).toEqual(expected);
   });

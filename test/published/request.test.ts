@@ -19,7 +19,7 @@ const ask = (state: string, folder: string) => ({
   toRequest: recordRequest({ states: { [state]: { latestYear: 2027 } }, addressOptions: [] }, folder),
 });
 
-test('two runs that began together are both remembered', async () => {
+test('the manifest records the states of two runs that began together', async () => {
   const folder = makeFolder();
   const [first, second] = [await open(folder), await open(folder)];
   await first.publish(makeEdition(400), ask('TX', folder));

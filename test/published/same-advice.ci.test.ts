@@ -114,7 +114,7 @@ test('--year quotes that whole year, even in June', async () => {
   expect(whole).not.toEqual(await listAmounts('--effective=2027-07-01'));
 });
 
-test.each(households)('%j', async (household) => {
+test.each(households)('the quote command and the finder give the same advice for %j', async (household) => {
   const { today, ends, job } = household;
   const answers = await Promise.all([askCommand(household), askPage(household)]);
   const [command, finder] = answers.map(({ text, ...answer }) => ({

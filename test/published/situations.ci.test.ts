@@ -171,7 +171,7 @@ describe.each(['en', 'es'])('in "%s"', (language) => {
     );
   });
 
-  test('a start that takes a life event keeps the deadline of open enrollment in the bar', async () => {
+  test('the next step still shows the open enrollment deadline if the chosen start needs a life event', async () => {
     await open('2026-12-30', `zipCode=${houston}&lang=${language}&age=40&income=45000&start=2027-01-01`);
     expect(await page.locator('.next').innerText()).toContain(either('January 15', '15 de enero'));
   });
@@ -317,7 +317,7 @@ test('the 90 days after Medicaid are named once', async () => {
   expect((await page.getByRole('main').innerText()).match(/90 days/g)).toHaveLength(1);
 });
 
-test('an employee is left out on every view, and can come back', async () => {
+test("an employee who takes a job's plan is left out on every view, and can be included again", async () => {
   await open(december, `zipCode=${houston}&age=36&age=34&income=40000&jobOffer=0_120_950`);
   expect(await readFirstScreen()).toMatch(/best for you \(36\).*only for the person age 34/);
   await page.locator('.picks .offer', { hasText: 'Silver 87' }).locator('h3 a').first().click();

@@ -58,11 +58,14 @@ describe('the answer', () => {
     [['48113', '48201'], toSource('differs'), ['landscape-differs']],
     [['48113', '40109'], toSource('agrees'), ['no-plans']],
     [['40109'], undefined, ['no-plans']],
-  ])('for an ICHRA in %j', async (counties, source, codes) => {
-    const quote = await ichra(...counties);
-    expect(quote.source).toEqual(source);
-    expect(listCodes(quote).filter((code) => /landscape|no-plans/.test(code))).toEqual(codes);
-  });
+  ])(
+    'for an ICHRA in the counties %j has their data source and its warnings',
+    async (counties, source, codes) => {
+      const quote = await ichra(...counties);
+      expect(quote.source).toEqual(source);
+      expect(listCodes(quote).filter((code) => /landscape|no-plans/.test(code))).toEqual(codes);
+    },
+  );
 
   test('for a small group is unchecked, and has no source without plans', async () => {
     const [harris, elsewhere] = [await smallGroup('48201'), await smallGroup('40109')];
@@ -75,7 +78,7 @@ describe('the answer', () => {
     [{}, 'differs'],
     [{ county: '48113' }, 'agrees'],
     [{ market: 'small-group', quarter: 1 }, 'unchecked'],
-  ])('for the positions %j: %s', async (choice, landscape) => {
+  ])('for the positions %j has the landscape status %s', async (choice, landscape) => {
     const positions = await markets.positions({ state: 'TX', planYear: 2027, age: 40, ...choice });
     expect(positions.source).toEqual(toSource(landscape));
     expect(listCodes(positions).includes('landscape-differs')).toBe(landscape === 'differs');
@@ -135,12 +138,12 @@ describe('the page', () => {
     for (const text of texts) expect(text).toMatch(/2026: Plans and rates .* October 3, 2025/);
   });
 
-  test('says it in Spanish', async () => {
+  test('shows the data source and its warnings in Spanish', async () => {
     await open(`${household}&lang=es`);
     expect(await readView('(CMS), con datos al 3 de octubre de 2026.')).toMatch(/2027 ya terminó.*difieren/s);
   });
 
-  test('puts an income below the floor above the plans', async () => {
+  test('says in its heading that an income is too low for a tax credit', async () => {
     await open('zipCode=77004&age=40&income=15000');
     await readView();
     expect(await page.locator('h1').innerText()).toMatch(/You’re \$[\d,]+ below/);
@@ -192,11 +195,14 @@ describe('the page', () => {
 test.each([
   ['census', resolve('examples/census.csv'), '--effective', '2027-01-01', '--ichra', '400'],
   ['renewals', resolve('examples/clients.csv'), '--year', '2027'],
-])('%s prints the source and the counties that differ', async (...args) => {
-  const { errors } = await planbase(scratch, [...args, '--from', folder, '--out', `${args[0]}.xlsx`]);
-  expect(errors).toContain(credit);
-  expect(errors).toContain('may be wrong for Harris County, TX.');
-});
+])(
+  'the command %s prints the data source and the counties that differ from the landscape file',
+  async (...args) => {
+    const { errors } = await planbase(scratch, [...args, '--from', folder, '--out', `${args[0]}.xlsx`]);
+    expect(errors).toContain(credit);
+    expect(errors).toContain('may be wrong for Harris County, TX.');
+  },
+);
 
 test('renewals says that a county is not loaded', async () => {
   await Bun.write(join(scratch, 'ok.csv'), 'Client,ZIP,Income,Ages,Plan\nAl,73102,38000,34,11111OK0010001');

@@ -24,7 +24,7 @@ async function start(states = 'TX,OK') {
   return { ...cms, fetch, benchmark };
 }
 
-test('a site goes through a year', async () => {
+test("update keeps a site current through a whole year, including the next year's plans", async () => {
   const { server, serve, fetch, update, benchmark, readManifest } = await start('TX');
   serve(last, { TX });
   await fetch(last, 'TX');
@@ -113,7 +113,7 @@ test('a year whose files have changed their layout, and a state that they lack, 
   expect([await benchmark('TX'), await benchmark('OK'), readManifest().checked]).toEqual([460, 350, today]);
 });
 
-test('a new year without rates is not added, and one that is overdue needs a look', async () => {
+test('update adds no new year without rates, and reports one whose files are overdue', async () => {
   const { server, serve, update, readManifest } = await start();
   server.publish(`${next}/plan-attributes-puf.zip`, '<html><title>Page Not Found</title>');
   expect(await update(`${year}-10-31`)).toMatchObject({ code: 0, errors: has('titled "Page Not Found"') });
@@ -129,7 +129,7 @@ test('a new year without rates is not added, and one that is overdue needs a loo
   });
 });
 
-test('a harmless cell needs one look, not one a day', async () => {
+test('an unreadable but harmless cell fails only the first update, not each later one', async () => {
   const { serve, update } = await start('TX');
   const change = (text: string) => text.replace('$10.00', 'ten');
   serve(year, { TX }, change);
@@ -248,7 +248,7 @@ test('the examples and own plans are never replaced', async () => {
   });
 });
 
-test('a folder of 06dd27fa is updated by what it has', async () => {
+test('update infers the states and drug lists of a folder that release 06dd27fa published', async () => {
   const { site, serve, serveDrugs, drugOptions, update, readManifest } = await start('');
   writeFiles(site, readRecorded('folders', '1-06dd27fa').files);
   serve(2026, { TX: { 11111: 400 } });

@@ -34,7 +34,7 @@ test.each([
   ['750,751,752', 'Areas 750,751,752 North'],
   ['6300', 'Pine $6,300,80%'],
   ['15,45,100', 'Rx 15,45,100 Plus'],
-])('"%s" lists only %s', async (q, planName) => {
+])('the search text "%s" lists only the plan %s', async (q, planName) => {
   const answer = await call('GET', `/v1/plans?${new URLSearchParams({ q })}`, { headers });
   expect(await answer.json()).toMatchObject({ items: [{ planName }] });
 });

@@ -42,6 +42,9 @@ test.each([
   ['over 50', []],
   ['neither silver nor gold', ['Elm']],
   ['no gold no silver', ['Elm']],
-])('"%s" stays a negation or a bound', async (q, found) => {
-  expect(await list(q)).toEqual(found);
-});
+])(
+  'the search text "%s" is read as a negation or a bound, not as the beginning of a name',
+  async (q, found) => {
+    expect(await list(q)).toEqual(found);
+  },
+);

@@ -65,7 +65,7 @@ test.each([
   [`service=surgery-${suffix}&serviceDeductibleMin=1500&serviceDeductibleMax=1500`, true],
   // Without a deductible of their own, drugs have that of the plan.
   [`service=brand-drugs-${suffix}&serviceDeductibleMin=1500`, true],
-])('a list with %s has the plan: %p', async (query, expected) => {
+])('a list with %s includes the plan with benefits: %p', async (query, expected) => {
   expect(await isListed(query)).toBe(expected);
 });
 

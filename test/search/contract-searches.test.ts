@@ -107,7 +107,7 @@ test.each([
     'the interval of its minimum',
     { histogram: { field: 'coinsurance', interval: 0.5, hard_bounds: { min: 0.1, max: 1 } } },
   ],
-])('a histogram has %s', async (_, counts) => {
+])('a histogram with hard_bounds has the right buckets: %s', async (_, counts) => {
   expect(await check({ aggs: { counts } })).toBe(200);
 });
 

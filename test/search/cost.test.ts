@@ -110,13 +110,16 @@ test('a costly pattern is answered, but not with the copies that many inner hits
   ]);
 });
 
-test.each(['/v1/plans?q=', '/v1/suggestions?prefix='])('%s has the same bound', async (path) => {
-  const refused = await call('GET', `${path}${'rays-'.repeat(12)}a`, { headers });
-  expect([refused.status, (await refused.json()).detail]).toEqual([
-    400,
-    expect.stringContaining('SEARCH_BYTES'),
-  ]);
-});
+test.each(['/v1/plans?q=', '/v1/suggestions?prefix='])(
+  'a costly text in %s is refused because of SEARCH_BYTES',
+  async (path) => {
+    const refused = await call('GET', `${path}${'rays-'.repeat(12)}a`, { headers });
+    expect([refused.status, (await refused.json()).detail]).toEqual([
+      400,
+      expect.stringContaining('SEARCH_BYTES'),
+    ]);
+  },
+);
 
 test('a late page is answered if there are few hits to skip, however long their names could be', async () => {
   const answer = await search({ from: 9_900, sort: ['name.keyword', 'name.keyword', 'name.keyword'] });

@@ -178,7 +178,7 @@ test.each([
   ['custom=a', 'NAME:VALUE'],
   ['customSort=custom.a', 'name of a custom field'],
   ['customSort=a&sort=planName', 'either sort or customSort'],
-])('%s is refused with advice', async (query, advice) => {
+])('a list with %s is refused with advice', async (query, advice) => {
   const answer = await list(mixed, query);
   expect(answer.status).toBe(400);
   expect(JSON.stringify(answer)).toContain(advice);
@@ -202,7 +202,7 @@ test.each([
   ['no ppo', ['elm']],
   ['-ppo', ['elm']],
   ['active', []],
-])('the text "%s" finds %j', async (q, names) => {
+])('a list that searches custom fields for "%s" finds %j', async (q, names) => {
   expect(toNames(await list(worded, `q=${q}&${understood}`))).toEqual(names);
 });
 
@@ -246,7 +246,7 @@ test("a county's list has custom conditions, words, and sorts, too", async () =>
   expect(await find('customSort=-fee')).toEqual(['p3', 'p2']);
 });
 
-test('each parameter needs a token', async () => {
+test('custom, customSort, and customWords need a token, even where plans are public', async () => {
   const { url } = await startApi({ PUBLIC_ORG: worded.org });
   for (const query of ['custom=a:1', 'customSort=a', 'customWords=true'])
     expect((await fetch(`${url}/v1/plans?${query}`)).status).toBe(401);

@@ -164,7 +164,7 @@ test.each<[string, object]>([
     'empty buckets, and values beyond the bounds',
     { aggs: { a0: { histogram }, a1: { date_histogram: months } } },
   ],
-])('a search with %s finds the same, too', async (_, request) => {
+])('a search with %s finds the same as without other organizations', async (_, request) => {
   expect(summarize(await toResult(world.tokens.ours, request))).toEqual(await searchCopy(request));
 });
 

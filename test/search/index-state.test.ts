@@ -11,7 +11,7 @@ const store = openStore(process.env['REDIS_URL'], createLogger('test', 'silent')
 atEnd(() => closeStore(store));
 await untilReady(store.redis, 30_000);
 
-test('only a write that the caller may see ends its remembered counts', async () => {
+test('only a write that the caller may see invalidates its cached counts', async () => {
   const [ours, theirs] = [await makeOrg(), await makeOrg()];
   const readRevision = async (all = false) => (await readIndexState(store, { org: ours.org, all })).revision;
   await createPlans([ours.plan('first')], ours.headers);

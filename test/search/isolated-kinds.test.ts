@@ -102,7 +102,7 @@ const risky = [
   { suggest: { similar: { text: 'lakes', term: { field: 'planName' } } } },
 ];
 
-test('every translated kind has an example', () => {
+test('the isolation test has an example of every supported clause and aggregation', () => {
   expect(Object.keys(clauses).toSorted()).toEqual(translatedClauses.toSorted());
   expect(Object.keys(aggregations).toSorted()).toEqual(translatedAggregations.toSorted());
   for (const [kind, example] of Object.entries(aggregations))

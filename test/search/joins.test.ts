@@ -74,7 +74,7 @@ test(`${searches} random searches have the same results with and without their j
     expect(rewrittenWithHits.join()).toContain(`"joinTokens":"${node.relation}`);
 });
 
-test(`${searches} random searches have the same results with and without the copies of benefits`, async () => {
+test(`${searches} random searches have the same results with and without nested copies of benefits`, async () => {
   const random = makeRandom(seed);
   const sent: string[] = [];
   await runCases(searches, async () => {
@@ -91,7 +91,7 @@ test(`${searches} random searches have the same results with and without the cop
     expect(sent.filter((each) => each.includes(part)).length, part).toBeGreaterThan(searches / 25);
 });
 
-test('a sort by the copies gives each plan the least or greatest copay of its matching benefits', async () => {
+test('a sort by nested copies gives each plan the least or greatest copay of its matching benefits', async () => {
   const random = makeRandom(seed);
   const { index, joining } = mixed;
   const read = async (query, sort) =>
@@ -114,7 +114,7 @@ test('a sort by the copies gives each plan the least or greatest copay of its ma
   expect(comparedCount).toBeGreaterThan(500);
 });
 
-test('the copies sort by nothing that they lack', () => {
+test('a sort uses the nested copies of benefits only if they have its field and support its filter', () => {
   expect(toCopySort('planserviceCostShare', 'copay')).toBeUndefined();
   expect(toCopySort('benefit', 'name.keyword')).toBeUndefined();
   expect(toCopySort('benefit', 'copay', { match: { name: 'visit' } })).toBeUndefined();
@@ -207,7 +207,7 @@ function findWithin(maxBytes: number, request) {
   return find(usual.rewriting, { ...request, owner: org });
 }
 
-test('ranges of tokens count as memory, but never cause a search to be refused', async () => {
+test('ranges of join tokens count toward the memory estimate, but never cause a search to be refused', async () => {
   const should = Array.from({ length: 90 }, (_, lte) => ({ range: { copay: { lte } } }));
   const request = compile({
     query: hasChild('benefit', allOf({ term: { code: 'specialist' } }, { bool: { should } }), {

@@ -93,7 +93,7 @@ test.each([
   // The id in the imported file, and the same without its last part, which is the variant at CMS.
   [`q=${plans[1]?.objectId.split(':')[1]}`, [1]],
   [`q=${plans[1]?.objectId.split(':')[1]?.replace(/-\w+$/, '')}`, [1]],
-])('%s', async (query, expected) => {
+])('a list with %s has exactly the matching plans', async (query, expected) => {
   expect((await rowsOf(query)).toSorted()).toEqual(expected);
 });
 
@@ -117,7 +117,7 @@ describe('sorting', () => {
     ['deductible', [0, 20, 500, 1500.55, 3000]],
     ['outOfPocketLimit', [100, 7000, 8000, 9000, undefined]],
     ['-outOfPocketLimit', [9000, 8000, 7000, 100, undefined]],
-  ])('by %s returns this price', async (sort, expected) => {
+  ])('by %s returns that amount with each plan', async (sort, expected) => {
     const { body } = await list(`serviceName=${code}&sort=${sort}`);
     expect(body.items.map((item: Record<string, number>) => item[sort.replace('-', '')])).toEqual(expected);
   });

@@ -93,7 +93,7 @@ async function expectSameLists(parameters: readonly string[][]) {
   return fromMemory[0]?.total;
 }
 
-test('cards decide the labels and the variant, and leave other conditions to the index', () => {
+test('filters by label and variant are evaluated in memory, and other conditions in the index', () => {
   const filter = { org: own.org, ...spellings, variant: 'standard' } as const;
   expect(toCardTest(filter)).toBeFunction();
   expect(toCardTest({ ...filter, ...onlyInIndex })).toBeUndefined();
@@ -114,7 +114,7 @@ test('a plan that a filter leaves out still counts for the reasons of an empty l
   expect(page).toMatchObject({ total: 0, unmatched: ['metalLevel'] });
 });
 
-test('combined filters list the same from both, in any case, order, and size of pages', async () => {
+test('combined filters list the same from memory and the index, in any letter case, order, and page size', async () => {
   const spelled = (values: readonly string[]) => fc.mixedCase(fc.constantFrom(...values));
   const some = (values: readonly string[]) => fc.array(spelled(values), { minLength: 1, maxLength: 3 });
   const conditions = fc.record(

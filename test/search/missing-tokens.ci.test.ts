@@ -52,11 +52,11 @@ const paged = { size: 1, paged: true };
 const send = (body) => call('POST', '/v1/search', { base, body });
 const byDeductible = { sort: ['planCostShares.deductible'] };
 
-test("a process's first search may use the new fields, also in an empty index", async () => {
+test("a process's first search may use newly indexed fields, also in an empty index", async () => {
   expect((await send(byDeductible)).status).toBe(200);
 });
 
-test('only searches for new fields get 503 while a plan lacks them', async () => {
+test('only searches for newly indexed fields get 503 while a plan lacks them', async () => {
   await write('a', { planCostShares_deductible: undefined });
   const refused = await send(byDeductible);
   expect(await refused.json()).toMatchObject({
@@ -68,7 +68,7 @@ test('only searches for new fields get 503 while a plan lacks them', async () =>
   expect((await send(byDeductible)).status).toBe(200);
 });
 
-test('new fields work during a rebuild, until an earlier version writes a plan without them', async () => {
+test('newly indexed fields work during a rebuild, until an earlier version writes a plan without them', async () => {
   await redis.hset(state, 'rebuild', 2);
   expect((await send(byDeductible)).status).toBe(200);
   await write('a', { planCostShares_deductible: undefined });
@@ -76,7 +76,7 @@ test('new fields work during a rebuild, until an earlier version writes a plan w
   await redis.hdel(state, 'rebuild');
 });
 
-test("the API reads plans' hits without their documents, unless a plan lacks its hit", async () => {
+test('the API reads hits from planHit instead of whole documents, unless a plan lacks that field', async () => {
   const ask = async () => {
     const before = proxy.searches.length;
     const { hits } = await (await send({ query: { term: { objectType: 'plan' } } })).json();
@@ -91,19 +91,19 @@ test("the API reads plans' hits without their documents, unless a plan lacks its
   expect(await ask()).toEqual({ hits, readsDocuments: true });
 });
 
-test('the API rewrites a join when all plans have tokens, also for pages', async () => {
+test('the API rewrites a join when all plans have join tokens, also in a paged search', async () => {
   await write('a');
   await untilRewritten();
   expect(await search(paged)).toEqual({ total: 1, isJoined: false });
 });
 
-test('a plan without tokens is found as soon as a rebuild has begun', async () => {
+test('a plan without join tokens is found as soon as a rebuild has begun', async () => {
   await redis.hset(state, 'rebuild', 2);
   await write('b', { joinTokens: undefined });
   expect(await search()).toEqual({ total: 2, isJoined: true });
 });
 
-test('a plan without tokens is still found after the rebuild was abandoned', async () => {
+test('a plan without join tokens is still found after the rebuild was abandoned', async () => {
   await redis.multi().hdel(state, 'rebuild').hset(state, 'epoch', 3).exec();
   proxy.searches.length = 0;
   const totals = new Set();
@@ -114,14 +114,14 @@ test('a plan without tokens is still found after the rebuild was abandoned', asy
   expect([...totals]).toEqual([2]);
 });
 
-test('pages that began before the repair of that plan keep their join', async () => {
+test('a paged search keeps its join if it began while a plan lacked join tokens', async () => {
   const { cursor } = await search(paged);
   await write('b');
   await untilRewritten();
   expect(await search({ ...paged, cursor })).toEqual({ total: 2, isJoined: true });
 });
 
-test('a facet on benefits keeps its join until every plan has the copies', async () => {
+test('a facet on benefits keeps its join until every plan has nested copies of its benefits', async () => {
   const isJoined = async () => {
     const before = proxy.searches.length;
     await send({ aggs: { codes: { terms: { field: 'benefits.code' } } } });
@@ -196,17 +196,20 @@ const byRenewal = { size: 0, query: { range: { 'custom.renewsOn': { gte: '2027-0
 test.each([
   ['POST', '/v1/elastic/plans/_search', byRenewal],
   ['GET', '/v1/plans?custom=renewsOn>=2027-01-01', undefined],
-])('%s %s is repeated in the earlier forms if a rollback overtakes it', async (method, path, body) => {
-  expect((await askDuringRollback(method, path, body)).status).toBe(200);
-  expect(proxy.searches.join()).toMatch(/"entries\.instant".*"entries\.date"/);
-});
+])(
+  '%s %s is repeated with the older index fields if a rollback happens while it runs',
+  async (method, path, body) => {
+    expect((await askDuringRollback(method, path, body)).status).toBe(200);
+    expect(proxy.searches.join()).toMatch(/"entries\.instant".*"entries\.date"/);
+  },
+);
 
-test('the list of fields gets 503 if a rollback overtakes it', async () => {
+test('_field_caps gets 503 if a rollback happens while it runs', async () => {
   const path = '/v1/elastic/plans/_field_caps?fields=custom.renewsOn';
   expect((await askDuringRollback('GET', path)).status).toBe(503);
 });
 
-test('a point in time that a rollback overtakes is replaced by one with the earlier forms', async () => {
+test('a point in time that opens during a rollback is replaced by one that uses the older index fields', async () => {
   const countCursors = async () =>
     (await scrape(base)).value('planbase_limited_requests', { limit: 'cursors' });
   const before = await countCursors();
@@ -217,7 +220,7 @@ test('a point in time that a rollback overtakes is replaced by one with the earl
 });
 
 test.each(['whole-documents', 'earlier-entry-forms', 'repeated-read'])(
-  'the fallback %s has been counted',
+  'planbase_search_fallbacks_total counts the fallback %s',
   async (fallback) => {
     expect((await scrape(base)).value('planbase_search_fallbacks_total', { fallback })).toBeGreaterThan(0);
   },

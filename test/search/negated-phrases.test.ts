@@ -136,7 +136,7 @@ test('negations, spans, and bounds list the right plans or none, and at least 90
 });
 
 test.each(['-saver', 'no vision', 'not in houston'])(
-  '"%s" finds nothing, and the reading says why',
+  'the negation "%s" finds nothing, and is reported as not understood',
   async (words) => {
     expect(await list(`cheap ${words}`)).toEqual({
       found: [],
@@ -153,6 +153,6 @@ test.each([
   ['no frills', [0]],
   ['non-preferred brand drugs', [1]],
   ['hmo -hmo', []],
-])('"%s" finds the plans %j', async (q, found) => {
+])('the phrase "%s", which looks like a negation, finds the plans %j', async (q, found) => {
   expect(await list(q)).toMatchObject({ found });
 });

@@ -46,7 +46,7 @@ test.each([
   [objectId, 1],
   ['dano', 0],
   ['*', 0],
-])('before the rebuild, %s finds %d', async (q, count) => {
+])('before the rebuild, a search for %s finds %d plans', async (q, count) => {
   for (const org of ['a', undefined]) expect((await find({ org, q })).items).toHaveLength(count);
 });
 

@@ -89,7 +89,7 @@ test.each([
   [{ range: { 'custom.on': { lt: 'now-10y/d' } } }, ['elm']],
   // Other organizations have texts under this name.
   [{ range: { 'custom.mixed': { gt: '1' } } }, ['elm']],
-])('%j finds %j without a warning', async (query, names) => {
+])('the query %j finds the plans %j without a warning', async (query, names) => {
   const { ids, warning } = await search({ query });
   expect({ names: ids.map((id) => id.split(':')[1]), warning }).toEqual({ names, warning: null });
 });
@@ -101,7 +101,7 @@ test.each([
   [{ sort: ['custom.copay'] }, 'none of your plans'],
   [{ query: { term: { 'attributes.rate': '9' } } }, 'none of your plans'],
   [{ post_filter: { term: { 'benefits.custom.mixed': 1 } } }, 'none of your benefits'],
-])('%j is answered with the warning "%s"', async (body, words) => {
+])('the search %j is answered with the warning "%s"', async (body, words) => {
   expect(await search(body)).toMatchObject({ status: 200, warning: expect.stringContaining(words) });
 });
 
@@ -123,7 +123,7 @@ test.each([
   [{ query: { nested: { path: 'premiums', query: { match_all: {} }, inner_hits: {} } } }, '_source'],
   [{ sort: ['premiums.ratingArea'] }, '/sort/0'],
   [inBenefits({ terms: { field: 'benefits.custom.mixed', missing: 'none' } }), 'missing aggregation'],
-])('%j is refused with "%s"', async (body, words) => {
+])('the search %j is refused with "%s"', async (body, words) => {
   expect(await search(body)).toMatchObject({
     status: 400,
     error: { reason: expect.stringContaining(words) },

@@ -74,7 +74,7 @@ test.each([
   [{ q: 'platinum in cook county' }, { rows: [], unmatched: ['q'] }],
   [{ q: 'a1 '.repeat(85), sort: 'relevance' }, { rows: [] }],
   [{ sort: 'relevance' }, { status: 400 }],
-])('%j gives %j', async (query, expected) => {
+])('a list with the parameters %j gives %j', async (query, expected) => {
   expect(await list(query)).toMatchObject(expected);
 });
 
@@ -86,7 +86,7 @@ test('a whole name or ID puts its plan first', async () => {
   }
 });
 
-test('relevance is ID, name, words of the name, other words, beginnings, and services, on all pages', async () => {
+test('relevance ranks by ID, name, words of the name, other words, beginnings, and services, on all pages', async () => {
   const query = { q: 'heron', sort: 'relevance', limit: '3' };
   const first = await list(query);
   const rest = await list({ ...query, limit: '9', cursor: first.cursor });

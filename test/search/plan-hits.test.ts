@@ -87,23 +87,26 @@ test('random searches have the same hits with and without documents', async () =
 test.each([
   ['with highlights', { query: { match: { planName: 'gold' } }, highlight: { fields: { planName: {} } } }],
   ['with inner hits', { query: { has_child: { ...hasCostShare.has_child, inner_hits: {} } } }],
-])('a search %s has the same hits from planHit', async (_, body) => {
+])('a search %s has the same hits from planHit as from whole documents', async (_, body) => {
   expect(compileSearch(new Compilation({ all: true }), body, timeoutMs, true).needsOnlyPlanHits).toBe(true);
   expect(await find(withPlanHits, body)).toEqual(await find(withDocuments, body));
 });
 
-test.each(['objectId', '-planName', 'relevance'])('a list by %s is the same from planHit', async (order) => {
-  const bounds = { limit: 5, timeoutMs, signal };
-  const list = (search) => findPlans(search, { q: 'visit' }, order, bounds, { total: true, facets: [] });
-  const expected = await list(withDocuments);
-  expect(expected.items).toHaveLength(5);
-  expect(await list(withPlanHits)).toEqual(expected);
-});
+test.each(['objectId', '-planName', 'relevance'])(
+  'a list sorted by %s is the same from planHit as from whole documents',
+  async (order) => {
+    const bounds = { limit: 5, timeoutMs, signal };
+    const list = (search) => findPlans(search, { q: 'visit' }, order, bounds, { total: true, facets: [] });
+    const expected = await list(withDocuments);
+    expect(expected.items).toHaveLength(5);
+    expect(await list(withPlanHits)).toEqual(expected);
+  },
+);
 
 test.each([
   ['that can find children', { query: { match_all: {} } }],
   ['for a long text', { query: isPlan, _source: ['notes'] }],
-])('a search %s reads the documents at once', async (_, body) => {
+])('a search %s reads whole documents without trying planHit', async (_, body) => {
   const request = compileSearch(new Compilation({ all: true }), body, timeoutMs, true);
   expect(request.needsOnlyPlanHits).toBe(false);
   expect(await find(withPlanHits, body)).toEqual(await find(withDocuments, body));

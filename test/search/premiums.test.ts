@@ -109,7 +109,7 @@ test.each([
   // Next to a couple, people under 26 are dependents.
   ['age=50&age=48&age=25&age=23', { Family: 30, Cheap: 2300.5, Split: 3200 }],
   [Array(10).fill('age=26').join('&'), { Cheap: 5000, Split: 8000 }],
-])('prices for %s are %o', async (query, expected) => {
+])('a list with %s has the premiums %o', async (query, expected) => {
   expect(await prices(`county=${whole}&${query}`)).toEqual(Object.entries(expected));
 });
 
@@ -171,7 +171,7 @@ test.each([
   ['state=Texsa', 'There is no state'],
   [`state=${'TX,'.repeat(100)}TX`, '100'],
   ['county=1001&age=40', 'five digits'],
-])('refuses %s', async (query, reason) => {
+])('a list with the invalid parameters %s gets 400', async (query, reason) => {
   const response = await call('GET', `/v1/plans?${query}`);
   expect([response.status, await response.text()]).toEqual([400, expect.stringContaining(reason)]);
 });
@@ -196,7 +196,7 @@ test.each([
   [`county=${whole}&age=40&premiumMax=0.5`, ['premiumMax']],
   ['county=01999&age=40&premiumMax=5', ['county']],
   [`county=${whole}&age=40&planYear=1901&sort=premium`, ['planYear']],
-])('%s matches nothing because of %p', async (query, unmatched) => {
+])('a list with %s is empty, and reports %p as unmatched', async (query, unmatched) => {
   expect(await list(query)).toEqual({ items: [], unmatched });
 });
 

@@ -202,7 +202,7 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
   ['/size', { size: 100, query: child({ match_all: {} }, { inner_hits: { size: 10 } }) }],
 ];
 
-test.each(rejected)('rejects an error at %s', async (pointer, body) => {
+test.each(rejected)('an invalid search is refused with an error at %s', async (pointer, body) => {
   expect((await readErrors(body)).map((error) => error.pointer)).toContain(pointer);
 });
 
@@ -217,7 +217,7 @@ test.each<[string, object]>([
     'hits and inner hits',
     { size: 100, query: child({ ids: { values: ['none'] } }, { inner_hits: { size: 9 } }) },
   ],
-])('accepts the maximum of %s', async (_, body) => {
+])('a search may have the maximum number of %s', async (_, body) => {
   expect((await searchWith(bearer, body)).status).toBe(200);
 });
 

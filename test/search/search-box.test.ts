@@ -61,7 +61,7 @@ test.each([
   ['99102IA0010001-02', []],
   ['herron', []],
   ['& ', []],
-])('%s finds %j', async (q, expected) => {
+])('the search text %s finds the plans %j', async (q, expected) => {
   expect((await list({ q })).rows).toEqual(expected);
 });
 

@@ -60,7 +60,7 @@ test.each([
   [{ range: { 'attributes.at': { lt: '2026-08-15||+2h' } } }, ['elm']],
   [{ term: { 'custom.town.keyword': 'austin' } }, []],
   [{ prefix: { 'custom.town': 'new' } }, ['elm']],
-])('%j finds %j without a warning', async (query, names) => {
+])('the query %j on stored values finds the plans %j without a warning', async (query, names) => {
   const { hits, warning } = await search({ query });
   expect({ names: hits.hits.map(({ _id }) => _id.split(':')[1]), warning }).toEqual({ names, warning: null });
 });

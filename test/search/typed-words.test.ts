@@ -61,7 +61,7 @@ test.each([
     },
     ['ash'],
   ],
-])('%j finds %j, without a warning', async (query, names) => {
+])('the text query %j finds the plans %j without a warning', async (query, names) => {
   const found = await search({ query });
   expect({ names: toNames(found), warning: found.warning }).toEqual({ names, warning: null });
 });

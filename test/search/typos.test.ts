@@ -35,7 +35,7 @@ test.each(queries)('%j ranks the exact word above a typo', async (query) => {
   ]);
 });
 
-test('a boost multiplies the mean of both scores', async () => {
+test('a boost multiplies the mean of the exact and the fuzzy score', async () => {
   const multi_match = { query: `${word} silver`, fields: ['planName^4'], fuzziness: 1 };
   expect(await listScores({ multi_match })).toEqual([
     ['exact', 8],

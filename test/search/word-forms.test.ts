@@ -75,7 +75,7 @@ test('paths and the filters of aggregations find plurals', async () => {
 test.each([
   ['q=crutch+eye', { highlights: ['<em>Crutches</em> &amp; <em>eye</em> glasses'] }],
   ['serviceName=lenses&sort=serviceCopay', { serviceCopay: 5 }],
-])('the list with %s finds the other form', async (parameters, item) => {
+])('a list with %s matches both singular and plural', async (parameters, item) => {
   expect(await (await call('GET', `/v1/plans?${parameters}`, { headers })).json()).toMatchObject({
     items: [item],
   });

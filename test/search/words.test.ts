@@ -46,9 +46,9 @@ const cases = rows.flatMap(([, name = '', found, missed], row) => [
   ...texts(missed).map((text) => [text, 'does not find', name, row, 0] as const),
 ]);
 
-test('the table has rows', () => expect(cases.length).toBeGreaterThan(20));
+test('the table of search words has more than 20 cases', () => expect(cases.length).toBeGreaterThan(20));
 
-test.each(cases)('%s %s %s', async (text, _, __, row, found) => {
+test.each(cases)('in lists, suggestions, and searches, %s %s %s', async (text, _, __, row, found) => {
   expect(await search(row, text)).toEqual({ list: found, suggestions: found, search: found });
 });
 

@@ -24,7 +24,7 @@ async function createWithoutMessage() {
   return plan;
 }
 
-test('a backlog that never ends is written once, and a plan with a lost message is made up for', async () => {
+test('each plan of an endless backlog is written once, and one whose message was lost is still indexed', async () => {
   // At five plans per second, each plan waits twice as long as SWEEP_AFTER_MS.
   const backlog = 40;
   const proxy = limitElasticsearch(elasticsearch, 40);

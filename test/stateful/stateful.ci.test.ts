@@ -54,7 +54,7 @@ beforeAll(
   600_000 + 30_000 * seeds.length,
 );
 
-test.each(Object.entries(properties))('%s: %s', (name) => {
+test.each(Object.entries(properties))('random sequences of actions keep the property %s: %s', (name) => {
   const { checks, failures } = results.get(name);
   const shortest = [...failures.values()].sort((a, b) => a.length - b.length).slice(0, 3);
   expect([...failures.keys()], shortest.join('\n\n')).toEqual([]);

@@ -61,7 +61,7 @@ async function expectDemoted(call: () => Promise<unknown>, code: string): Promis
   }
 }
 
-test('without replicas, nothing waits', async () => {
+test('without replicas, a commit sends no WAIT', async () => {
   const before = await countCalls(primary.store.redis, 'wait');
   readRevision(await commit(primary.store, create('alone'), 5_000));
   expect(await countCalls(primary.store.redis, 'wait')).toBe(before);
@@ -94,7 +94,7 @@ test('nobody reads a write that the replica lacks', async () => {
   expect(await readPlan(store, everyone, 'unsafe')).toMatchObject({ body: '{}' });
 });
 
-test('an answer is not passed on if the connection was lost before the replica had it', async () => {
+test('a read fails if its connection is lost while it waits for the replica', async () => {
   freeze();
   const read = outcomeOf(readPlan(store, everyone, 'p'));
   await untilHeld();

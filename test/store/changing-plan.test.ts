@@ -20,7 +20,7 @@ beforeEach(async () => {
   await edit();
 });
 
-test('a plan that is edited during every write advances without a repair', async () => {
+test('a plan that is edited during every index write gets newer searchable revisions without a repair', async () => {
   for (let round = 0; round < 3; round++) {
     const written = await read('p');
     await edit();
@@ -31,7 +31,7 @@ test('a plan that is edited during every write advances without a repair', async
   expect(await listClaimable()).toEqual([]);
 });
 
-test('a plan that loses an object with every edit is repaired, and advances under overlapping writes', async () => {
+test('a plan that loses an object with every edit is repaired, and overlapping index writes make progress', async () => {
   const first = await read('p');
   await edit(['p', 'a']);
   const second = await read('p');
@@ -53,7 +53,7 @@ test('a repair ends although its plan was edited meanwhile', async () => {
   expect(await listClaimable()).toEqual([]);
 });
 
-test('a write that began before a repair was requested neither ends it nor advances the plan', async () => {
+test('an index write that began before a repair was requested neither ends it nor counts as progress', async () => {
   const written = await read('p');
   await requestRepairs(store, ['p']);
   await edit();
@@ -62,7 +62,7 @@ test('a write that began before a repair was requested neither ends it nor advan
   expect(await listClaimable()).toEqual(['p']);
 });
 
-test('a write that advances a plan keeps the repair that an earlier write has caused', async () => {
+test('an index write that makes progress keeps the repair that an earlier write has caused', async () => {
   const first = await read('p');
   await edit(['p']);
   const second = await read('p');
@@ -72,7 +72,7 @@ test('a write that advances a plan keeps the repair that an earlier write has ca
   expect(await listClaimable()).toEqual(['p']);
 });
 
-test('a write that is marked after a later one causes a repair', async () => {
+test('an index write that is recorded after a later one causes a repair', async () => {
   const written = await read('p');
   await edit();
   await markPlans('p');

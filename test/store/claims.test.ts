@@ -33,7 +33,7 @@ test('a repair can be claimed at once, also by a busy consumer', async () => {
   expect(await claim(store, 10, claimMs)).toMatchObject({ plans: ['p'], overdue: 0 });
 });
 
-test('the mark of another consumer does not end a claim', async () => {
+test('a claim on a plan remains when another consumer marks the plan as indexed', async () => {
   await create('p');
   const held = await claim(store, 10, 0, -1_000);
   await markPlans('p');
@@ -45,7 +45,7 @@ test('the mark of another consumer does not end a claim', async () => {
   expect(await store.redis.zcard('{planbase}:claims')).toBe(0);
 });
 
-test('a plan that somebody has written meanwhile is given back for good', async () => {
+test('returning a claimed plan that another consumer has indexed removes the claim', async () => {
   await create('p');
   const { claim: id, plans } = await claim(store, 10, claimMs, -1_000);
   await markPlans('p');

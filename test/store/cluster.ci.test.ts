@@ -188,7 +188,7 @@ test.each([
     'another primary has a slot',
     (from, to) => Promise.all([to, from].map(({ admin }) => admin.cluster('SETSLOT', 0, 'NODE', to.id))),
   ],
-])('refuses the cluster once %s', async (_, addShard) => {
+])('refuses a Redis Cluster once %s', async (_, addShard) => {
   const [primary] = await startCluster(0);
   const store = open(primary.url);
   readRevision(await create(store, 'before'));

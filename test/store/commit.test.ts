@@ -55,16 +55,19 @@ test.each([
   ['patch', { ifNoneMatch: '*' }, 'not-found', 'precondition-failed'],
   ['check', { ifNoneMatch: '*' }, 'not-found', 'precondition-failed'],
   ['delete', { ifNoneMatch: '*' }, 'not-found', 'precondition-failed'],
-] as const)('a %s with %j without a plan is %s, otherwise %s', async (operation, conditions, ...expected) => {
-  const [without, otherwise] = expected;
-  const attempt = async (plan: string, caller = mine) =>
-    (await send(plan, { operation, ...conditions, caller })).outcome;
-  expect(await attempt('none')).toBe(without);
-  await create('p', { body: '{"a":1}' });
-  // For others, there is no plan, and they cannot create one for this organization.
-  expect(await attempt('p', theirs)).toBe(without === 'committed' ? 'foreign-org' : without);
-  expect(await attempt('p')).toBe(otherwise);
-});
+] as const)(
+  'a %s with the conditions %j gives %s for a missing plan, and %s for a stored one',
+  async (operation, conditions, ...expected) => {
+    const [without, otherwise] = expected;
+    const attempt = async (plan: string, caller = mine) =>
+      (await send(plan, { operation, ...conditions, caller })).outcome;
+    expect(await attempt('none')).toBe(without);
+    await create('p', { body: '{"a":1}' });
+    // For others, there is no plan, and they cannot create one for this organization.
+    expect(await attempt('p', theirs)).toBe(without === 'committed' ? 'foreign-org' : without);
+    expect(await attempt('p')).toBe(otherwise);
+  },
+);
 
 test('a patch of an old revision returns `base-changed`, unless its precondition fails', async () => {
   const first = await create('p', { body: '{"a":1}' });

@@ -29,7 +29,7 @@ async function claim(overdueMs: number): Promise<readonly string[]> {
   return (await claimPlans(store, { limit: 10, claimMs: 60_000, maxClaimMs: hourMs, overdueMs })).plans;
 }
 
-test("the history takes an organization whose turn is ahead, and leaves another consumer's claim", async () => {
+test("the history serves an organization whose turn is in the future, and spares another consumer's claim", async () => {
   const bounds = { revisions: 10, bytes: 1_000, claimMs: hourMs };
   await create('claimed', { org: 'a' });
   await claimRevisions(store, bounds);
@@ -39,7 +39,7 @@ test("the history takes an organization whose turn is ahead, and leaves another 
 });
 
 test.each(['claims', 'backfill'])(
-  'a claim in %s that is ahead expires, and a long one does not',
+  'after the clock is set back, a future-dated claim in %s expires, but a merely long one does not',
   async (key) => {
     await create('slow');
     await claimPlans(store, { limit: 1, claimMs: hourMs, overdueMs: -1_000 });
@@ -50,7 +50,7 @@ test.each(['claims', 'backfill'])(
   },
 );
 
-test('plans whose revisions are ahead are overdue like old ones, except during a backlog', async () => {
+test('plans whose revisions are dated in the future are overdue like old ones, except during a backlog', async () => {
   await create('old');
   await redis.zadd(names.key('pending'), (Date.now() - dayMs) * 1_000, 'old');
   await create('recent');
@@ -65,7 +65,7 @@ test.each([
   ['this version', () => takeLease(store, 'task', 'dead', hourMs), hourMs],
   ['1.3.0', () => redis.set(names.key('lease:task'), 'dead'), 600_000],
 ])(
-  'a lease of %s that is ahead gets its own duration back, whatever a rival asks for',
+  'after the clock is set back, a lease of %s gets its own duration back, whatever a rival asks for',
   async (_, take, durationMs) => {
     await take();
     await redis.pexpire(names.key('lease:task'), dayMs);
@@ -74,7 +74,7 @@ test.each([
   },
 );
 
-test('a costly search gets its turn although those of a dead process are ahead', async () => {
+test('a costly search gets its turn although a dead process has turns dated in the future', async () => {
   await moveAhead('lease:searches', '90 dead');
   await redis.zadd(names.key('lease:searches:line'), 1, 'dead');
   await moveAhead('lease:searches:asked', 'dead');
@@ -84,7 +84,7 @@ test('a costly search gets its turn although those of a dead process are ahead',
   expect(await redis.zscore(names.key('lease:searches'), '90 dead')).toBeNull();
 });
 
-test('no later search passes one whose place in line is ahead', async () => {
+test('no later search overtakes one whose place in line is dated in the future', async () => {
   await moveAhead('lease:searches:line', 'first');
   await moveAhead('lease:searches:asked', 'first');
   const turns = new SearchTurns(store, 90, { leaseMs: hourMs, patienceMs: hourMs, maxWaitMs: 100 });
@@ -93,7 +93,7 @@ test('no later search passes one whose place in line is ahead', async () => {
   );
 });
 
-test('a change that a dead relay has received ahead is taken over', async () => {
+test("a dead relay's change is taken over although its delivery is dated in the future", async () => {
   await create('p');
   await ensureGroup(store);
   await readNew(store, redis, 'dead', 10, 10);
@@ -115,7 +115,7 @@ async function moveDeliveryAhead(): Promise<void> {
   await redis.restore(names.changes, 0, dump, 'REPLACE');
 }
 
-test('a reservation that is ahead ends within an hour, and so does the count of reservations', async () => {
+test("after the clock is set back, an ID's reservation and the count of reservations end within an hour", async () => {
   await redis.set(names.key('reserved:count:o'), 1, 'PX', dayMs);
   await create('p');
   await remove('p');
@@ -128,7 +128,7 @@ test('a reservation that is ahead ends within an hour, and so does the count of 
   expect(await redis.pttl(names.key('reserved:count:o'))).toBeWithin(hourMs / 2, hourMs + 1);
 });
 
-test('a check of the index and a pause that were noted ahead count as old', async () => {
+test('a check of the index and a pause that are dated in the future count as old', async () => {
   const ahead = { ...store, clockOffsetMs: dayMs, clockMeasuredMs: performance.now() };
   await writeDrift(ahead, { documents: 0, plans: 0, behind: 0, repairs: 0 });
   await notePause(ahead, { process: 'dead', part: 'relay', reason: 'away', sinceMs: Date.now() });

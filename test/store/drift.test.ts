@@ -19,7 +19,7 @@ import { everyone, startStore } from './own-store.ts';
 const { store, create, replace, remove, markPlans, indexing } = await startStore();
 const waits = new Waits(store);
 
-test('sums cover all expected documents, and flag buckets with pending plans', async () => {
+test("the drift check's sums cover all expected documents, and flag buckets with pending plans", async () => {
   await create('p', { objects: ['p', 'c', 'd'] });
   await replace('p', { objects: ['p', 'c'], body: '{"a":1}' });
   await create('q');
@@ -43,7 +43,7 @@ test('returns no sums while too many plans are pending', async () => {
   expect(await readSums(store, 1)).toBeUndefined();
 });
 
-test('finds the plans of some buckets', async () => {
+test('the drift check finds the plans of the given checksum buckets', async () => {
   const plans = Array.from({ length: 1_200 }, (_, i) => `p-${i}`);
   for (let from = 0; from < plans.length; from += 100) {
     await Promise.all(plans.slice(from, from + 100).map((plan) => create(plan)));
@@ -63,7 +63,7 @@ test('finds the plans of some buckets', async () => {
   expect(await readAll(buckets)).toEqual(all.filter(({ bucket }) => buckets.includes(bucket)));
 });
 
-test('stores positions separately for each index, and for stores with different prefixes', async () => {
+test('the drift check stores positions separately for each index, and for stores with different prefixes', async () => {
   const other = { ...store, names: new Names('other') };
   const positions = new Map([[0, -1]]);
   await writePositions(other, 'one', positions);
@@ -72,7 +72,7 @@ test('stores positions separately for each index, and for stores with different 
   expect((await readPositions(store, 'one')).size).toBe(0);
 });
 
-test('adds up repairs and keeps the result of shards that were not compared', async () => {
+test('the drift check adds up repairs and keeps the result of shards that were not compared', async () => {
   expect(await sinceDriftMs(store)).toBe(Number.POSITIVE_INFINITY);
   const beforeMs = Date.now();
   await writeDrift(store, { buckets: 3, documents: 1, plans: 2, behind: 0, repairs: 2 });

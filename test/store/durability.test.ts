@@ -47,7 +47,7 @@ test.each([
   ['appendonly', 'no', 'Set appendonly yes'],
   ['no-appendfsync-on-rewrite', 'yes', 'Set no-appendfsync-on-rewrite no'],
   ['maxmemory', '0', 'Set maxmemory'],
-])('warns about %s %s', async (name, value, warning) => {
+])('warns about the Redis setting %s %s', async (name, value, warning) => {
   await set(name, value);
   expect(listWarnings(await checkDurability(store))).toEqual([expect.stringContaining(warning)]);
   await requireDurable(store);

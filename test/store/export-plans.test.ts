@@ -56,7 +56,7 @@ test('an export that is cut between two pages ends within a line', async () => {
   }
 });
 
-test('with marks, only the last line of a complete export says so', async () => {
+test('with hasMarks, only the last line of an export says that it is complete', async () => {
   const isComplete = (await readPieces({ hasMarks: true })).map((piece) => piece.includes('"complete":true'));
   expect(isComplete).toEqual([false, false, false, true]);
 });
@@ -68,7 +68,7 @@ test('each line has the revision of its plan on request', async () => {
   );
 });
 
-test('a filter skips whole pages, for which only marks are sent', async () => {
+test('a filtered export sends only progress marks for pages without a match', async () => {
   const state = ['TX', 'NM'];
   expect((await readPieces({ state })).join('')).toBe(`${plans[0]}\n${plans[400]}\n`);
   expect((await readPieces({ state, planYear: [2026] })).join('')).toBe(`${plans[400]}\n`);

@@ -64,7 +64,7 @@ test('claims revisions with all their data, and only once', async () => {
   expect((await store.redis.keys('{planbase}:*:history*')).toSorted()).toEqual([]);
 });
 
-test('a claim expires', async () => {
+test("the history's claim on a revision expires", async () => {
   await create('p');
   await claim(100, 1_000_000, 1);
   await Bun.sleep(5);
@@ -110,7 +110,7 @@ test('claims revisions that a process of an earlier version has committed', asyn
   }
 });
 
-test('a consumer notices changes, and clients that wait for them', async () => {
+test('the history consumer wakes up for a change, and for a client that waits for one', async () => {
   const { head } = await claimRevisions(store, { revisions: 1, bytes: 1, claimMs: 1 });
   const changed = untilChanged(store, blocking, head, 60_000);
   await create('p');

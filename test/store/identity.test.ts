@@ -28,7 +28,7 @@ test('recognises its store in every format that needs no upgrade', async () => {
   expect(await hasIdentity(store, 'other')).toBeFalse();
 });
 
-test('records the first number that a store issues', async () => {
+test('a store records the first revision or generation number that it issues', async () => {
   const first = await create('p');
   await replaceLive(store, {}, []);
   expect(await readBirth(store)).toBe(first);
@@ -38,7 +38,7 @@ test('records the first number that a store issues', async () => {
   expect(live).toEndWith(`-${await readBirth(store)}`);
 });
 
-test('a Redis without a live generation marks existing ones as lost', async () => {
+test('a Redis that knows no live index marks the existing indices as lost', async () => {
   const live = await replaceLive(store, {}, ['planbase-plans-1', 'planbase-plans-2']);
   expect(await readKnown(store)).toMatchObject({ live, liveUuid: 'new' });
   expect([...((await readKnown(store)).lost ?? [])].sort()).toEqual(['planbase-plans-1', 'planbase-plans-2']);

@@ -16,7 +16,7 @@ async function watchFreeLease(name: string): Promise<LeaseWatch> {
   return watch;
 }
 
-test('a lease that was taken and released between two looks has not stayed free', async () => {
+test('a lease that was taken and released between two checks does not count as having stayed free', async () => {
   const watch = await watchFreeLease('brief');
   await takeLease(store, 'brief', 'other', 1);
   await until(

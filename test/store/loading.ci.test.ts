@@ -72,7 +72,7 @@ test('the supervisor, a start with REDIS_URL, and Compose wait for a Redis that 
   expect(said).toEqual(['Waiting for Redis to load its data …']);
 });
 
-test('none of them waits for a Redis that hangs while it loads', async () => {
+test('the supervisor, a start with REDIS_URL, and Compose give up on a Redis that hangs while it loads', async () => {
   const { port, url, supervised, outcome, progress } = startLoading();
   await progress;
   const external = untilLoaded(toEndpoints(own, { REDIS_URL: url }), () => {});

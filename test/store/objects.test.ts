@@ -49,7 +49,7 @@ test('adding an object takes as many commands in a large plan as in a small one'
   expect(await countCommands(list(0, 3_000))).toEqual(await countCommands([]));
 });
 
-test('restored objects no longer count as leaving', async () => {
+test('objects that return to a plan are no longer due for removal from the index', async () => {
   const one = list(0, 3_000);
   const other = list(3_000, 6_000);
   for (let turn = 0; turn < 10; turn += 1) {

@@ -18,7 +18,7 @@ const { store, create, remove, read, indexing, state, markPlans } = await startS
 const pendingScore = (plan: string) => store.redis.zscore('{planbase}:pending', plan);
 const exists = async (plan: string) => (await store.redis.exists(`{planbase}:plan:${plan}`)) === 1;
 
-test('a first delivery of a plan that the index has needs no write', async () => {
+test('the first message about a plan that is already indexed causes no index write', async () => {
   await create('p');
   expect(await readPlans(store, ['p'])).toHaveLength(1);
   await markPlans('p');
@@ -30,7 +30,7 @@ test('a first delivery of a plan that the index has needs no write', async () =>
   expect(await pendingScore('p')).toBe('0');
 });
 
-test('marking an old revision requests a repair, which an earlier read does not complete', async () => {
+test('marking an old revision as indexed requests a repair, which an earlier read does not complete', async () => {
   await create('p');
   const late = await read('p');
   await remove('p');
@@ -44,7 +44,7 @@ test('marking an old revision requests a repair, which an earlier read does not 
   expect(await pendingScore('p')).toBeNull();
 });
 
-test('marking an old revision last makes the plan pending again', async () => {
+test('marking an old revision as indexed after a newer one makes the plan pending again', async () => {
   await create('p');
   const late = await read('p');
   await remove('p');
@@ -55,7 +55,7 @@ test('marking an old revision last makes the plan pending again', async () => {
   expect(await indexing('p')).toMatchObject({ searchable: Number(prompt.revision) });
 });
 
-test('a mark of another epoch makes the plan pending from the lowest score', async () => {
+test('marking a plan as indexed in another index epoch makes it pending with the lowest score', async () => {
   await replaceLive(store, {}, []);
   await create('p');
   const present = await read('p');
@@ -64,7 +64,7 @@ test('a mark of another epoch makes the plan pending from the lowest score', asy
   expect(await pendingScore('p')).toBe('0');
 });
 
-test('a mark does not restore the hash of a removed plan', async () => {
+test('marking a removed plan as indexed does not restore its Redis hash', async () => {
   await create('p');
   const old = await read('p');
   await remove('p');
@@ -92,7 +92,7 @@ test('a plan fails only if it has not changed since it was read', async () => {
   expect(await pendingScore('p')).toBe(present.revision);
 });
 
-test('a touch gives an unchanged plan a higher revision', async () => {
+test('touch() gives an unchanged plan a higher revision', async () => {
   await create('p', { objects: ['p', 'c'] });
   const present = await read('p');
   const ahead = Number(present.revision) + 90_000_000_000;
@@ -146,7 +146,7 @@ test('removes idle relays without unacknowledged entries', async () => {
   expect(await takeOver(store, 'successor', 10, 0)).toHaveLength(1);
 });
 
-test('forgets a leaving object when its removal is searchable', async () => {
+test('forgets a removed object when its removal is searchable', async () => {
   await create('p', { objects: ['p', 'c'] });
   await remove('p');
   await create('p');
@@ -166,7 +166,7 @@ test('a commit forgets old removed objects of its plan', async () => {
   expect(Object.keys((await read('p')).leaving).toSorted()).toEqual(['c', 'p']);
 });
 
-test('limits the leaving objects of a plan', async () => {
+test('limits how many removed objects of a plan may await deletion from the index', async () => {
   await create('p', { objects: ['p', 'c'] });
   const { revision } = await read('p');
   const leaving = Array.from({ length: 9_999 }, (_, i) => [revision, `o${i}`]).flat();

@@ -67,7 +67,7 @@ test('claims all plans once, and again after a claim has expired', async () => {
   expect((await claimPlans(store, 10, claimMs)).plans).toEqual([]);
 });
 
-test('the first attempt writes only to the next generation what the live one has', async () => {
+test("a rebuild's first attempt writes a plan only to the new index if the live one already has it", async () => {
   for (const plan of ['p', 'q', 'r']) await write(plan);
   await mark(store, await readPlans(store, ['p', 'q', 'r']));
   const id = await startRebuild();
@@ -88,7 +88,7 @@ test('the first attempt writes only to the next generation what the live one has
   expect(await targetsOf('p', claim)).toEqual([[live, next]]);
 });
 
-test('an announced plan needs no backfill, unless another process has claimed it', async () => {
+test('a plan that is indexed through its message needs no backfill, unless another process has claimed it', async () => {
   await write('p');
   await write('q');
   await startRebuild();
@@ -132,7 +132,7 @@ test('an abandoned rebuild does not affect the live generation', async () => {
   expect((await requestRebuild(store, 'mapping', '')).isNew).toBe(true);
 });
 
-test('a claim remains after the end of its rebuild', async () => {
+test("a claim on a plan's backfill remains after its rebuild has ended", async () => {
   await write('p');
   await write('q');
   const id = await startRebuild();
@@ -158,7 +158,7 @@ test('a plan that only the next generation rejects blocks the rebuild', async ()
   expect(await closeRebuild(store, id)).toBe(true);
 });
 
-test('a plan that a closed generation rejects fails, and is retried later', async () => {
+test('a plan that the new index rejects after the rebuild has closed fails, and is retried later', async () => {
   await write('p');
   const id = await startRebuild();
   await backfillAll();
@@ -214,7 +214,7 @@ test('a plan that failed before and fails again has no searchable revision', asy
   expect(await score('pending', 'p')).toBe('0');
 });
 
-test('a late mark of a rejected plan makes no revision searchable', async () => {
+test('recording a rejected index write after a newer edit makes no revision searchable', async () => {
   await write('p');
   await startRebuild();
   const before = { ...(await read('p')), refusedByNext: 'no good' };

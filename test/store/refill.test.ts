@@ -74,7 +74,7 @@ test('a busy process asks Redis once for a search, and still notices a replaced 
   await expect(readGuarded(async () => 'still too few')).rejects.toThrow(refilled);
 });
 
-test('a busy process searches again if a rebuild has begun since its last look', async () => {
+test('a busy process searches again if a rebuild has begun since it last asked Redis', async () => {
   await create('p', { org: 'a' });
   using _clock = stopClock();
   await guard.requireComplete('a');

@@ -44,7 +44,7 @@ async function start(machine: string, name: string, text: string, ...options: st
   return started;
 }
 
-test('the page leads to a store that survives the loss of its primary', async () => {
+test("the manual's setup of Redis replicas survives the loss of the primary", async () => {
   const machines = ['127.0.0.21', '127.0.0.22', '127.0.0.23'];
   const replica = `${redisConf}${replicaLine.replace('10.0.0.', '127.0.0.')}\n`;
   const primary = await start('127.0.0.21', 'redis.conf', redisConf);

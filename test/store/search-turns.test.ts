@@ -49,7 +49,7 @@ test('an organization waits for one search of another, however many that has sen
   expect(order).toEqual(['busy', 'other', 'busy', 'busy']);
 });
 
-test('the turn and the place in line of a process that died expire', async () => {
+test("a dead process's turn for costly searches expires, as does its place in line", async () => {
   const { store, open, untilInLine } = await start();
   const release = await open().take('a', 90, signal);
   const leaving = new AbortController();

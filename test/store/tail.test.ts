@@ -110,26 +110,29 @@ test('delivers the commits of all processes once and in order', async () => {
   }
 });
 
-test.each([1, 2])('confirms entries while %d processes write constantly', async (count) => {
-  const processes = await Promise.all(Array.from({ length: count }, () => new Process().following()));
-  const before = processes.map(({ recorder }) => recorder.confirmed);
-  let isWriting = true;
-  const keepWriting = async (store: Store) => {
-    for (let number = 0; isWriting; number += 20) {
-      await Promise.all(Array.from({ length: 20 }, (_, n) => write(store, number + n)));
+test.each([1, 2])(
+  'the tail of the change stream confirms entries while %d processes write constantly',
+  async (count) => {
+    const processes = await Promise.all(Array.from({ length: count }, () => new Process().following()));
+    const before = processes.map(({ recorder }) => recorder.confirmed);
+    let isWriting = true;
+    const keepWriting = async (store: Store) => {
+      for (let number = 0; isWriting; number += 20) {
+        await Promise.all(Array.from({ length: 20 }, (_, n) => write(store, number + n)));
+      }
+    };
+    const writers = processes.map(({ store }) => keepWriting(store));
+    try {
+      await until('the positions are confirmed', 20_000, async () =>
+        processes.every(({ recorder }, n) => recorder.confirmed > (before[n] ?? 0) + 20),
+      );
+    } finally {
+      isWriting = false;
+      await Promise.all(writers);
+      for (const each of processes) await each[Symbol.asyncDispose]();
     }
-  };
-  const writers = processes.map(({ store }) => keepWriting(store));
-  try {
-    await until('the positions are confirmed', 20_000, async () =>
-      processes.every(({ recorder }, n) => recorder.confirmed > (before[n] ?? 0) + 20),
-    );
-  } finally {
-    isWriting = false;
-    await Promise.all(writers);
-    for (const each of processes) await each[Symbol.asyncDispose]();
-  }
-});
+  },
+);
 
 test('a loss of delivered entries restarts the followers', async () => {
   await using one = await new Process().following();

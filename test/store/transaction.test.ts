@@ -30,7 +30,7 @@ test.each([
   expect(await readStream(store)).toHaveLength(2);
 });
 
-test('a write that was derived from an earlier revision stops the others', async () => {
+test('a write that was derived from an earlier revision fails its whole transaction', async () => {
   const base = await create('a');
   await replace('a', { body: '[]' });
   expect((await transact([['b'], ['a', { ...deletion, base }]])).refusals).toEqual([
@@ -46,7 +46,7 @@ test('a stream that fills up takes a whole transaction, and none of the next', a
   expect(await readStream(store)).toHaveLength(2);
 });
 
-test('a plan with too many leaving objects stops the others, and a dry run forgets none', async () => {
+test('a plan with too many removed objects fails its transaction, and a dry run clears none of them', async () => {
   for (let round = 0; round <= 10; round++)
     await replace('a', { body: `${round}`, objects: ids(`${round}-`, 1_000) });
   const writes = [['b'], ['a', deletion]];
@@ -72,7 +72,7 @@ test('a Redis without free memory takes only transactions of deletions', async (
   expect([mixed, freeing]).toEqual(['unavailable', 'committed']);
 });
 
-test("the cap counts an organization's net new plans", async () => {
+test("the limit on an organization's plans counts a transaction's creations minus its deletions", async () => {
   store.maxPlans = 2;
   await create('a');
   expect(await codeOf(transact([['b'], ['c']]))).toBe('too-many-plans');
@@ -82,7 +82,7 @@ test("the cap counts an organization's net new plans", async () => {
   await create('d', { org: 'other' });
 });
 
-test('optional plans are added once, and a full list stops the writes', async () => {
+test("a transaction adds a market's optionalPlans once, and fails if that list is full", async () => {
   const market = { org: 'o', state: 'TX', planYear: 2027 };
   const adding = (plan, ...objectIds) => transact([[plan]], { optionalPlans: [{ market, objectIds }] });
   await Promise.all([adding('a', 'a/é'), adding('b', 'b', 'a/é')]);

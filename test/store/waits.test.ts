@@ -84,7 +84,7 @@ describe('a Change-Token', () => {
   });
 });
 
-test('a search tells consumers that somebody looks', async () => {
+test('a search notifies the consumers that the index is being read', async () => {
   await using receiving = new AsyncDisposableStack();
   const subscriber = receiving.adopt(openBlocking(redis.url, store.logger), async (open) =>
     open.disconnect(),

@@ -11,7 +11,7 @@ test('a name that is not in the table fails the type check, and is dropped from 
   expect(`${split(toQuery({ diagnosis: 'asthma' }, query)).shown}`).toBe('age=40');
 });
 
-test('of all that a shopper can say, a link has only the ages and who is who', () => {
+test("of a shopper's inputs, a link shows only ages, relationships, and who needs no coverage", () => {
   const flags = {
     usesTobacco: true,
     isPregnant: true,
@@ -36,10 +36,13 @@ test('of all that a shopper can say, a link has only the ages and who is who', (
   expect(readShopper(join(shown, hidden))).toEqual(shopper);
 });
 
-test.each(Object.keys(parameters) as Name[])('%s is whole after it was split and joined', (name) => {
-  const { shown, hidden } = split(toQuery({ [name]: ['a b', 'c&d'] }));
-  expect(join(shown, hidden).getAll(name)).toEqual(['a b', 'c&d']);
-});
+test.each(Object.keys(parameters) as Name[])(
+  'the parameter %s survives being split into public and private parts and joined again',
+  (name) => {
+    const { shown, hidden } = split(toQuery({ [name]: ['a b', 'c&d'] }));
+    expect(join(shown, hidden).getAll(name)).toEqual(['a b', 'c&d']);
+  },
+);
 
 const id = (variant: string) => `a.org:11111TX0010001${variant}:2027`;
 

@@ -8,7 +8,7 @@ test.each([
   ['county=48201&attribute=hsaEligible:Yes', 'county=48201&feature=isHsaEligible'],
   ['county=48201&q=Larkspur', 'county=48201&q=Larkspur&list=all'],
   ['issuer=Cedar', 'issuer=Cedar&list=all'],
-])('"%s" becomes "%s", and then stays', (released, current) => {
+])('the older link "%s" is upgraded to "%s", which needs no further upgrade', (released, current) => {
   expect(`${upgradeLink(released)}`).toBe(current);
   expect(`${upgradeLink(current)}`).toBe(current);
 });

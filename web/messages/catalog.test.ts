@@ -27,7 +27,7 @@ test('the build refuses an English text that nobody would see', () => {
   expect(() => writeTypes(toEntry('Close', 'Shut'))).toThrow('Change its msgid');
 });
 
-test('the types are those of en.po', async () => {
+test('the generated message types are up to date with en.po', async () => {
   const stored = await Bun.file(at('generated/types.ts')).text();
   expect(stored === writeTypes(englishPo) || 'run npm run generate').toBe(true);
 });

@@ -139,7 +139,7 @@ test.each([
   ['plan-note', 'planNote', planNotes],
   ['renewal-note', 'renewalNote', renewalNotes],
   ['step', 'step', steps],
-])('each %s has a message that says the same from its values', (kind, name, notes) => {
+])('en.po words each %s as the rules do', (kind, name, notes) => {
   for (const note of notes)
     expect(fromEnglishPo[name]({ ...note, text: '' })).toEqual(
       name === 'step' ? { text: note.text, source: note.source } : note.text,
@@ -153,7 +153,7 @@ test('every citation of the law is translated', () => {
     expect(spanish.step({ source }).source === source).toBe(!/ [a-z]{2}/.test(source));
 });
 
-test('tax credits and renewals', () => {
+test('en.po words tax credits and renewals as the rules do', () => {
   const statuses = listCodes('subsidy').filter(
     (code) => !['credit', 'reason', 'no-benchmark'].includes(code),
   );
@@ -186,7 +186,7 @@ const combine = (choices: Record<string, unknown[]>) =>
     [{}],
   );
 
-test('prices, limits, services and sources', () => {
+test('en.po words prices, limits, services, and sources as the rules do', () => {
   const prices = combine({
     covered: [undefined, false],
     copay: [undefined, 0, 1250.5],

@@ -34,7 +34,7 @@ test.each([
   [{ coinsurance: 1, tier: 'out-of-network' }, 'No cubierto (usted paga el 100%)'],
   [{}, 'No se indica el precio'],
   [{ text: 'No charge and a copay' }, '“No charge and a copay”'],
-])('says the price %j', (price, text) => {
+])('writes the price %j in Spanish', (price, text) => {
   expect(spanish.price(price)).toBe(text);
 });
 
@@ -56,9 +56,12 @@ test.each([
   expect(listNumbers(spanish.source(source))).toEqual(listNumbers(describeSource(source)));
 });
 
-test.each(['diabetes', 'insulina', 'terapia', 'psicologo'])('"%s" finds a service', (text) => {
-  expect(findNamedServices(text, spanish.services)).not.toEqual([]);
-});
+test.each(['diabetes', 'insulina', 'terapia', 'psicologo'])(
+  'the Spanish word "%s" finds a service',
+  (text) => {
+    expect(findNamedServices(text, spanish.services)).not.toEqual([]);
+  },
+);
 
 test('the API names a missing plan by its plan ID, and the page in neither language', () => {
   const market = makeMarket([makePlan('a', 500)]);

@@ -15,12 +15,12 @@ test.each([
   ['3200,50', 3200.5],
   ['9.5', 9.5],
   ['0', 0],
-])('%s is %d', (text, amount) => {
+])('the typed amount %s is read as %d', (text, amount) => {
   expect([field.test(text), readAmount(text)]).toEqual([true, amount]);
 });
 
 test.each(['38,00', '38,5', '38.0000', '3800.000', '0.125', '1,250.000', '38k', '-5', ' '])(
-  '"%s" is refused',
+  'the typed amount "%s" is refused',
   (text) => expect([field.test(text), readAmount(text)]).toEqual([false, Number.NaN]),
 );
 

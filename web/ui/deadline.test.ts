@@ -36,7 +36,7 @@ test.each([
     { coverageEnds: '2027-12-31' },
     /for 2028\. Enroll by December 31 for coverage from January 1/,
   ],
-])('the deadline on %s for %j', (today, given, text) => {
+])('describes the enrollment deadline on %s for the household %j', (today, given, text) => {
   expect(describe(today, given)).toMatch(text);
 });
 

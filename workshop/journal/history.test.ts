@@ -53,11 +53,14 @@ test.each<[string, Recorded[], Write[], { lost?: number; unexplained?: number; u
     [create, { ...unanswered, base: 11 }, remove],
     { unexplained: 1 },
   ],
-])('a history that %s', (_, history, writes, { lost = 0, unexplained = 0, unanswered = 0 }) => {
-  const compared = compareHistory(history, writes);
-  expect(compared.lost).toHaveLength(lost);
-  expect(compared.unexplained).toHaveLength(unexplained);
-  expect(compared.unanswered).toBe(unanswered);
-  const { revision, text } = history.at(-1) ?? created;
-  expect(compared.last).toEqual(text === null ? undefined : { revision, text });
-});
+])(
+  'compareHistory counts the lost and unexplained writes of a history that %s',
+  (_, history, writes, { lost = 0, unexplained = 0, unanswered = 0 }) => {
+    const compared = compareHistory(history, writes);
+    expect(compared.lost).toHaveLength(lost);
+    expect(compared.unexplained).toHaveLength(unexplained);
+    expect(compared.unanswered).toBe(unanswered);
+    const { revision, text } = history.at(-1) ?? created;
+    expect(compared.last).toEqual(text === null ? undefined : { revision, text });
+  },
+);

@@ -44,7 +44,7 @@ test('reads a report of bun test', async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('returns undefined for any other text', () => {
+test('readJunit returns undefined for text that is not a JUnit report', () => {
   expect(readJunit('')).toBeUndefined();
   expect(readJunit('<html></html>')).toBeUndefined();
 });

@@ -54,7 +54,7 @@ test('a resumed run has the same choices, and takes over only the suites that pa
   expect(takeOver(resumed, all)).toEqual([[choose('store'), { ...passed, reason: 'taken over' }]]);
 });
 
-test('an earlier failure is still named after its suite has passed', () => {
+test('an earlier failure is still reported after its suite has passed', () => {
   const { place, record } = beginRun();
   for (const result of [failed, suiteFailure('interrupted'), passed])
     recordResult(place, record, [choose('api'), result]);

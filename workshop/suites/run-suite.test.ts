@@ -37,7 +37,7 @@ function runTests(file: string, content: string, name?: string) {
   return runSuite({ suite, files: [file], isExtra: false }, surroundings);
 }
 
-test('a command counts as one check', async () => {
+test('a suite that is a command counts as one passed or failed check', async () => {
   expect(await run({ command: ['true'] })).toMatchObject({ passed: 1, failed: 0 });
   expect(await run({ command: ['false'] })).toMatchObject({ passed: 0, failed: 1, reason: 'exit code 1' });
 });
@@ -51,7 +51,7 @@ test('the log has both outputs while the suite still runs', async () => {
   expect(await running).toMatchObject({ log });
 });
 
-test('counts every test', async () => {
+test("a suite's result counts passed, failed, and skipped tests", async () => {
   const result = await runTests(
     'mixed.test.ts',
     `test('a', () => {}); test('b', () => expect(1).toBe(2)); test.skip('c', () => {});`,

@@ -54,6 +54,6 @@ test.each([
     ['run', 'generate'],
   ],
   [['generator/example/generated', 'src/consumers/generated/asyncapi.yaml'], undefined],
-])('a change of %j is followed by %j', (paths, generator) => {
+])('in watch mode, a change of %j runs the generator %j', (paths, generator) => {
   expect(chooseGenerator(paths)).toEqual(generator);
 });

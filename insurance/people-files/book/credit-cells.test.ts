@@ -53,7 +53,7 @@ test.each([
   ['Immigration Status', 'Non-immigrant student visa', 'loses'],
   ['Immigration Status', 'Former refugee', 'keeps, in doubt'],
   ['Immigration Status', 'Not DACA', 'keeps, in doubt'],
-])('%s of %j: %s', async (header, cells, credit) => {
+])('the column %s with %j has this effect on the tax credit: %s', async (header, cells, credit) => {
   expect(describeCredit(await read(header, cells))).toBe(credit);
 });
 
@@ -74,7 +74,7 @@ test.each([
   ['Exchange', 'Enhanced Direct Enrollment', undefined],
   ['Exchange', 'Not specified', undefined],
   ['Exchange', 'Direct', undefined],
-])('%s of %s: off the exchange is %p', async (header, cell, isOff) => {
+])('the column %s with %s sets isOffExchange to %p', async (header, cell, isOff) => {
   expect((await read(header, cell)).isOffExchange).toBe(isOff);
 });
 
@@ -86,6 +86,6 @@ test.each([
   ['ICHRA,Allowance', 'Declined,350', undefined],
   ['Allowance', '350', undefined],
   ['ICHRA,Citizenship', 'Yes,TPS', undefined],
-])('%s of %s: an ICHRA to decline is %j', async (header, cells, ichra) => {
+])('the column %s with %s is read as the ICHRA offer %j', async (header, cells, ichra) => {
   expect((await read(header, cells)).ichra).toEqual(ichra);
 });

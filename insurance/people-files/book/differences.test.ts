@@ -27,7 +27,7 @@ test.each([
   ['Bea Oak', 'Phone', '555-0100', '555-0100', '1* 1*'],
   ['Al Ash', 'Phone', '555-0101', '555-0102', '1* 1*'],
 ])(
-  'Al Ash and %s, with the same income and the %s %j and %j, give %s',
+  'Al Ash and %s, with the same income and the %s %j and %j, give the households %s',
   async (name, header, one, other, result) => {
     const book = await read(
       `Client,Age,ZIP,Income,Household Size,${header}`,
@@ -71,14 +71,17 @@ test.each([
     '77004-1234,30000,555-0102,1 Elm Street',
     [3],
   ],
-])('one name and date of birth with the %s %j and %j keeps the rows %j', async (header, one, other, rows) => {
-  const { clients } = await read(
-    `Client,DOB,Effective Date,${header}`,
-    `Al Ash,1/1/1980,1/1/2026,${one}`,
-    `Al Ash,1/1/1980,4/1/2026,${other}`,
-  );
-  expect(clients.map(({ row, problems }) => problems[0] ?? row)).toEqual(rows);
-});
+])(
+  'of two rows with one name and date of birth, and the %s %j and %j, the rows %j are kept',
+  async (header, one, other, rows) => {
+    const { clients } = await read(
+      `Client,DOB,Effective Date,${header}`,
+      `Al Ash,1/1/1980,1/1/2026,${one}`,
+      `Al Ash,1/1/1980,4/1/2026,${other}`,
+    );
+    expect(clients.map(({ row, problems }) => problems[0] ?? row)).toEqual(rows);
+  },
+);
 
 test("a child under the client's name may have a phone of their own", async () => {
   const rows = ['40,555-0101', '16,555-0102'].map((row) => `Al Ash,${row},77004,30000,Gold`);

@@ -60,7 +60,7 @@ test.each([
   ['large-change', calm, {}, { rows: [{ from: planId, to: toTestId('B1') }] }],
   ['large-change', [plan('A1', 560), plan('B1', 500, limits(2000, 10_500))], {}],
   ['no-plan', calm, { client: { planId: '' } }],
-])('a client belongs to %s (%#)', async (name, plans, client, options = {}) => {
+])('the work list puts a client in the group %s (case %#)', async (name, plans, client, options = {}) => {
   const [row] = await renewAll(plans, [client], options);
   expect(findGroup(row)).toBe(name);
   const { title, text } = describeClient(row);
@@ -129,7 +129,7 @@ test.each([
     'Deadline: December 31.',
   ],
   [calm, [{}], ''],
-])('each group has its own deadline (%#)', async (plans, clients, due) => {
+])('each group of the work list has its own deadline (case %#)', async (plans, clients, due) => {
   const rows = await renewAll(plans, clients, { now: new Date(2026, 11, 27) });
   expect(listGroups(rows).map((group) => group.due)).toEqual([due]);
 });
@@ -323,7 +323,7 @@ test('an employee with an affordable offer is left out of a new policy, as in th
   expect(describeClient(row).text).toContain('best for age 36. The price is only for age 34.');
 });
 
-test('a cheaper job’s plan and the way around a gap are part of what to tell them', async () => {
+test('the advice for a client mentions a cheaper plan at work, and how to avoid a gap in coverage', async () => {
   const client = { planId: '', coverageEnds: '2027-01-10' };
   const [row] = await renewAll(calm, [{ jobOffer: { employee: 0, employeePremium: 300 }, client }]);
   expect(describeClient(row).text).toMatch(

@@ -71,7 +71,7 @@ test.each([
       ['', b],
     ],
   ],
-])('a new policy that is %s', async (_, rows, clients) => {
+])('a client list is read correctly with a new policy that is %s', async (_, rows, clients) => {
   expect(summarize(await read(header, ...rows))).toEqual(clients);
 });
 
@@ -129,7 +129,7 @@ test.each([
   ],
   ['Passive,Gold Saver,$46', undefined, 1],
   ['Active,,', undefined, 0],
-])('a renewal in the current policy’s row: %s', async (cells, newPolicy, remarks) => {
+])('reads the renewal cells %s in the row of the current policy', async (cells, newPolicy, remarks) => {
   const { clients } = await read(
     'Client,DOB,ZIP,Income,Plan,Renewal enrollment type,Renewal plan,Renewal premium amount',
     `${al},${a},${cells}`,
@@ -188,7 +188,7 @@ test('a former client, whose plan is canceled in both years, is left out and lis
   expect([book.clients, book.leftOut.map(({ row }) => row)]).toEqual([[], [2, 3]]);
 });
 
-test('a name and a place that a crowd shares identify nobody', async () => {
+test('a new policy is not matched by a name and ZIP code that many clients share', async () => {
   const toRow = (id, age, plan, year) => `${id},Al Ash,${age},77004,${30_000 + id},${plan},${year}`;
   const crowd = Array.from({ length: 21 }, (_, at) => toRow(at + 1, 30 + at, a, 2026));
   const { clients } = await read(

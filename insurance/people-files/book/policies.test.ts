@@ -130,7 +130,7 @@ describe('a household on two plans', () => {
     expect(clients[1]).toMatchObject({ members: [{ name: 'Bea' }, {}], remarks: [has('with row 2')] });
   });
 
-  test('is remarked on if only the numbers of two distant rows suggest it', async () => {
+  test('gets a remark if only the numbers of two distant rows suggest it', async () => {
     const others = ['Di Oak,6/1/1960,77004,30000,@A,1', 'Bea Elm,6/1/1988,77004,50000,@B,2'];
     const { clients } = await read([`${start},Household Size`, `${al},@A,2`, ...others]);
     expect(clients.map(({ remarks }) => remarks)).toEqual([[has('Row 4 may be in')], [], [has('Row 2')]]);
@@ -239,7 +239,7 @@ test.each([
   ['Net Premium', ['0'], 'premium after the tax credit is $200'],
   ['APTC', ['350'], 'tax credit is $600. Check the income'],
   ['APTC', ['ask'], 'APTC is not an amount'],
-])('compares %s of %j with the calculated amount', async (header, amounts, remark) => {
+])('compares the column %s with %j against the calculated amount', async (header, amounts, remark) => {
   const rows = amounts.map((amount, at) => `1,${[al, bea][at]},@A,"${amount}"`);
   const { clients } = await read([`Family ID,${start},${header}`, ...rows]);
   const previous = { planYear: 2026, premium: 800, credit: 600, netPremium: 200 };

@@ -112,7 +112,7 @@ test.each([
   ['Al,77004,38000,34,', 'Current plan: is empty'],
   ['Al,77004,38000,34 33,PLAN,Y', 'Tobacco: "Y" does not say who'],
   ['Al,77004,38000,34,PLAN\nAl,77004,12000,33,PLAN', 'Income: "38000" contradicts "12000" in row 4'],
-])('%j fails alone', async (line, problem) => {
+])('the invalid client row %j fails without affecting other rows', async (line, problem) => {
   const found = await summarize([header, 'Bo,77009,50000,62 60,PLAN', line]);
   expect(found).toEqual(['Bo 50000 62,60', expect.stringContaining(`b.csv row 3, ${problem}`)]);
 });
@@ -151,7 +151,7 @@ test.each([
   ],
   [['Client,ZIP,Income,Plan,Ages (2026)', 'Al,77004,38000,PLAN,34'], 'may hold the ages of 2026'],
   [[`${header},Applicants`, 'Al,77004,38000,34,PLAN,,2'], 'The column "Applicants" is not understood'],
-])('stops at %j', async (lines, message) => {
+])('the client list %j is refused as a whole', async (lines, message) => {
   await expect(read(lines)).rejects.toThrow(message);
 });
 

@@ -45,7 +45,7 @@ test('an ICHRA names who is 65 on its first day, and who will be within a year',
   expect([64, 65].map((age) => noteAge(age).map(({ code }) => code))).toEqual([[], ['medicare']]);
 });
 
-test('names a dozen of many, and says nothing of Medicare to a young group', async () => {
+test('the Medicare note names at most 12 employees, and is omitted for a young group', async () => {
   const many = await quoteIchra(Array.from({ length: 15 }, (_, at) => `Name${at},1/1/1950,77004,40000`));
   expect(describeMedicare(many)).toEndWith('Name11, and 3 more.');
   expect(describeMedicare(await quoteIchra(['Cy,1/1/1990,77004,40000']))).toBeUndefined();

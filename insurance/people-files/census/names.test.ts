@@ -8,7 +8,7 @@ test.each([
   ['Birch III, Ben', 'Ben', 'birch', 'ben birch iii'],
   ['José N', 'José', 'n', 'josé n'],
   ['', '', '', ''],
-])('splits %j', (name, first, last, words) => {
+])('splits the name %j into a first and a last name', (name, first, last, words) => {
   const parts = splitName(name);
   expect([parts.first, parts.last, parts.words.join(' ')]).toEqual([first, last, words]);
 });

@@ -50,7 +50,7 @@ describe('a date of birth', () => {
     [['1/1/2029'], '"1/1/2029" is after the effective date'],
     [['1/1/25'], '"1/1/25" makes this person 2 years old'],
     [[''], 'is empty'],
-  ])('is named if it is not certain: %j', async (texts, problem) => {
+  ])('is reported if it is ambiguous or implausible: %j', async (texts, problem) => {
     const found = await readAges(texts);
     expect(found[0]).toBe('Unreadable');
     expect(found[texts.length]).toStartWith(`c.csv row 3, DOB: ${problem}`);
@@ -147,7 +147,7 @@ test.each([
   [['1,EE,40,EE+1,', '1,SP,40,,', '1,CH,4,,'], 'row 3, Tier: "EE+1" does not fit'],
   [['1,EE,40,,', '1,CH,"5,8",,'], 'row 4, Age: "5,8"'],
   [['1,EE,40,,Former'], 'row 3, Smoker?: "Former"'],
-])('leaves out the whole family, and only that, for %j', async (lines, problem) => {
+])('the invalid census rows %j exclude their whole family, but no other', async (lines, problem) => {
   const census = await read(['ID,Rel,Age,Tier,Smoker?', '9,EE,30,,Y', ...lines]);
   expect(toFamilies(census).slice(0, 2)).toEqual(['30', 'Unreadable']);
   expect(census.problems[0]).toStartWith(`c.csv ${problem}`);
@@ -169,7 +169,7 @@ test.each([
   [['Name,Status,Age', 'A,Furloughed,40'], 'row 2, Status: "Furloughed"'],
   [['Name,Spouse Name,Age,Spouse DOB', 'A,B,40,'], 'row 2, Spouse DOB: is empty'],
   [['Name,Rel,Age', 'Maria de la Cruz,,'], 'row 2, Age: is empty'],
-])('names what could make a premium wrong in %j', async (lines, problem) => {
+])('reports what could make a premium wrong in the census %j', async (lines, problem) => {
   const last = lines[0].includes('Rel') && lines[1].includes('EE') ? ',EE,' : ',,';
   const { problems } = await read([...lines, last + (lines[0].endsWith('Rel,DOB') ? '1/1/90' : '30')]);
   expect(problems[0]).toContain(problem);
@@ -223,7 +223,7 @@ describe('for an ICHRA', () => {
     ['Annual Salary', '22.50'],
     ['Hourly Rate', '41600'],
     ['Salary ($000s)', '52'],
-  ])('%s of %s is named', async (header, text) => {
+  ])('the column %s with the doubtful pay %s is reported', async (header, text) => {
     expect(await readFacts(`ZIP,${header}`, `77004,${text}`)).toStartWith(
       `c.csv row 2, ${header}: "${text}" `,
     );

@@ -97,7 +97,7 @@ test.each([
     'Employee,,Spouse,,Child 1,\nName,DOB,Name,DOB,Name,DOB\nA,1/1/87,B,1/1/89,C,1/1/22',
     '40 38s 5d',
   ],
-])('reads %s', async (_, text, expected) => {
+])('reads a census with %s', async (_, text, expected) => {
   expect(await summarize(text)).toBe(expected);
 });
 
@@ -150,7 +150,7 @@ test.each([
   ['Plan Year', '2027', '2027', '2027'],
   ['Monthly Fee', '412.50', '88.00', '0.00'],
   ['Plan Name', 'Bronze Classic', 'Gold', 'Silver + Vision + Adult Dental'],
-])('the column %s stops nothing', async (...column) => {
+])('the harmless census column %s raises no question', async (...column) => {
   expect([await ask(withColumn(...column)), await ask(withColumn(...column), 'ichra')]).toEqual([[], []]);
 });
 
@@ -210,7 +210,7 @@ test.each([
   ['Employee ID,Age\n101-01,40\n101-02,18', 'Employee ID=undefined'],
   ['Name,Age,\nA,40,\nB,50,terminated', 'column C=undefined'],
   ['Name,DOB,DOB\nA,1/1/80,1/1/82', 'DOB, column C=undefined'],
-])('asks about %j', async (text, question) => {
+])('asks for the meaning of a column in the census %j', async (text, question) => {
   expect(await ask(text)).toEqual([question]);
 });
 
@@ -222,7 +222,7 @@ test.each([
   ['Rel,Age,Dependent Age\nEE,40,5\nEE,30,', 'row 2, Rel: "EE" does not fit the dependent'],
   ['Age,Enrolled\n40,X\n50,', 'row 3, Enrolled: is empty, which may mean no'],
   ['Age,Tier,Coverage\n40,EE,EE\n50,EE,ES', 'row 3, Coverage: "ES" is another tier'],
-])('names what is unclear in %j', async (text, message) => {
+])('reports what is unclear in the census %j', async (text, message) => {
   expect(await summarize(text).catch((error) => error.message)).toContain(message);
 });
 
@@ -264,7 +264,7 @@ describe('pay', () => {
     ['Rate,Rate Code', '95,D', 'The column "Rate Code" is not understood'],
     ['Hourly Rate,Pay per', '95,Day', 'Hourly Rate: "95" could be'],
     ['Salary,Currency', '41600,CAD', 'The column "Currency" is not understood'],
-  ])('%s of %s is named', async (header, cells, message) => {
+  ])('in the columns %s with %s is reported as unclear', async (header, cells, message) => {
     expect(await readPay(header, cells)).toContain(message);
   });
 });
@@ -335,21 +335,24 @@ test('reads a file that Excel saved in Windows-1252', async () => {
 test.each([
   ['Initial Election', ['Enrolled', 'Waived', 'Enrolled']],
   ['Broker Notes', ['', 'Terminated', '']],
-])('a harmless word in %s does not excuse its values', async (header, cells) => {
-  expect(await ask(withColumn(header, ...cells))).toEqual([expect.stringContaining(header)]);
-});
+])(
+  'the column %s raises a question about its values although its header looks harmless',
+  async (header, cells) => {
+    expect(await ask(withColumn(header, ...cells))).toEqual([expect.stringContaining(header)]);
+  },
+);
 
 test('a column of beneficiaries that includes the employee holds relationships', async () => {
   expect(await summarize(withColumn('Beneficiary Type', 'Employee', 'Spouse', 'Child'))).toBe('30 31s 32d');
 });
 
-test('a second income is not offered the place of the first', async () => {
+test("Spouse Income is not suggested as the employee's income", async () => {
   expect(await ask(withColumn('Spouse Income', 1000, 2000, 3000), 'ichra')).toEqual([
     'Spouse Income=undefined',
   ]);
 });
 
-test('a status or relationship after a name is named, but a surname is not', async () => {
+test('a status or relationship after a name is reported, but a surname is not', async () => {
   const read = await summarize('Name,Age\nAna Smith-Child,40\nBen - TERMINATED,50\nCy (spouse),30');
   expect(read).toMatch(/^40\b.*has a status.*has a relationship/);
 });

@@ -82,7 +82,7 @@ test.each([
   ['planYear', { 20260101: '2026', PY2026: '2026', '2026-27': '2026', '2026-28': 'unreadable' }],
   ['attribute hsaEligible', { Y: 'Yes', f: 'No', maybe: 'unreadable' }],
   ['custom x (yes/no) / ignore', { 'Y/N': 'yes' }],
-])('a column is read as %s', async (meaning, results) => {
+])('reads the cells of a column with the meaning %s', async (meaning, results) => {
   expect(
     await read(
       [meaning],
@@ -122,6 +122,6 @@ test.each([
   'deductible (plan pays)',
   'benefit a (plan pays) (fractions)',
   'plan / plan / plan',
-])('%s is no meaning', (meaning) => {
+])('%s is refused as the meaning of a column', (meaning) => {
   expect(parseMeaning(meaning)).toBeUndefined();
 });

@@ -50,7 +50,7 @@ test.each([
   ['service Yoga copay', '5'],
   ['custom x (json)', '{"a":1}'],
   ['custom x (text)', '#REF!'],
-])('%s names the cell %s, and stores nothing for it', async (header, text) => {
+])('the column %s reports the unreadable cell %s, and stores nothing for it', async (header, text) => {
   const { plan, said } = await create({ [header]: text });
   expect(plan).toEqual((await create()).plan);
   expect(said).toStartWith(`plans.csv row 2, ${header}: "${text}"`);
@@ -127,7 +127,7 @@ test.each([
   [{ 'attribute hsaEligible': 'maybe' }, 'write Yes or No'],
   [{ 'custom rate (json)': '$520.00' }, 'write a number as 1250.50'],
   [{ 'custom rate (json)': '#REF!' }, 'correct its formula'],
-])('the edit %j is refused', async (cells, reason) => {
+])('a row that edits a plan with the cells %j is refused', async (cells, reason) => {
   const { plan } = await create({ 'custom group (text)': '004100' });
   expect((await edit(plan, cells, true)).said).toContain(reason);
 });

@@ -46,7 +46,7 @@ test.each([
   expect(plan.planCostShares.deductible).toBe(deductible);
 });
 
-test('an unreadable cell holds up a plan that has its benefit twice', async () => {
+test('an unreadable cell holds back a plan that has its benefit twice', async () => {
   const store = new MemoryStore();
   await store.import({ 'plans.csv': 'ID,Ded,ER\nA,500,$200\n' }, { choices });
   store.edit('A', ({ benefits }) => benefits.push({ ...benefits[0], objectId: 'second' }));
@@ -75,7 +75,7 @@ test('one warning counts the prices that keep their stored terms', async () => {
   );
 });
 
-test('values without a column are named only if the sheet adds a custom field', async () => {
+test('values without a column are reported only if the sheet adds a custom field', async () => {
   const first = 'ID,Ded,OOP,PCP,Region\nA,500,900,$20,West\n';
   expect((await importTwice(first, 'ID,Ded,PCP new\nA,500,$35\n')).said).toContain(
     'stay as they are: "outOfPocketLimit", "benefit primary-care", and "custom region".',
@@ -83,7 +83,7 @@ test('values without a column are named only if the sheet adds a custom field', 
   expect((await importTwice(first, 'ID,Ded\nA,600\n')).said).not.toContain('no column');
 });
 
-test("stored plans of the sheet's insurers are named if it lacks them, and so is a respelled key", async () => {
+test("stored plans of the sheet's insurers are reported if it lacks them, and so is a respelled key", async () => {
   const { said } = await importTwice(
     'ID,Carrier,Ded\nA,Elm,5\nppo-1,Elm,5\nB,Elm,5\nC,Oak,5\n',
     'ID,Carrier,Ded\nA,Elm,5\nPPO 1,Elm,5\n',

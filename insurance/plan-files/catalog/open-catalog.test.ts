@@ -34,7 +34,7 @@ test.each([
   await expect(Array.fromAsync(files.read({ org: 'a' }))).rejects.toThrow('are not confirmed');
 });
 
-test('saved columns need no confirmation, and their defaults are named each time', async () => {
+test('saved columns need no confirmation, and their defaults are reported each time', async () => {
   const first = await convertCatalog(company, accepted);
   const again = await convertCatalog(company, { saved: addSaved([], first.reviews[0]) });
   expect(listKeys(again)).toEqual(['A1', 'B2']);
@@ -91,7 +91,7 @@ test('totals are skipped, and a row that a comma has shifted is refused', async 
 
 const planTable = `${own},validFrom,benefit,covered\nA,2027,PPO,500,2027-01-01,Visit,yes`;
 
-test('a plan table stays one, and a sheet beside it stays skipped', async () => {
+test('a plan table is not read as a catalog, and another sheet of its workbook is still skipped', async () => {
   const file = await toWorkbook({ Plans: planTable, Other: 'objectId,deductible\nB,5' });
   const { reviews, plans, said } = await convertCatalog(file, accepted);
   expect({ reviews, keys: listKeys({ plans }), said }).toEqual({ reviews: [], keys: ['A'], said: [] });
@@ -100,13 +100,10 @@ test('a plan table stays one, and a sheet beside it stays skipped', async () => 
 test.each([
   ['a plan table', planTable.replace('validFrom', 'Start')],
   ['a CMS file', 'PlanId,BusinessYear,PlanType,PlanEffectiveDate,Deductible\nA,2027,PPO,2027-01-01,500\n'],
-])(
-  'the refusal of what resembles %s offers to confirm its columns, which outranks detection',
-  async (_, text) => {
-    await expect(convertCatalog(text)).rejects.toBeInstanceOf(OtherLayoutError);
-    expect(listKeys(await convertCatalog(text, accepted))).toEqual(['A']);
-  },
-);
+])('a sheet that resembles %s is refused, but is read once its columns are confirmed', async (_, text) => {
+  await expect(convertCatalog(text)).rejects.toBeInstanceOf(OtherLayoutError);
+  expect(listKeys(await convertCatalog(text, accepted))).toEqual(['A']);
+});
 
 test.each([
   ['2,000 columns', 2001, { rows: 0, cells: 0 }],

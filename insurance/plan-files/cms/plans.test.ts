@@ -300,7 +300,7 @@ test.each([
     },
     { deductible: 6000, familyDeductible: 12000, outOfPocketLimit: 450 },
   ],
-])('reads %s', async (_, changes, amounts) => {
+])('the import of CMS files reads %s', async (_, changes, amounts) => {
   const { plans } = await convert(toTable({ ...plan, ...changes }), toTable(benefit));
   const { _org, objectId, objectType, copay, drugDeductible, otherTiers, ...found } =
     plans[0]?.planCostShares ?? {};

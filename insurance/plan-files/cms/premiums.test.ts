@@ -107,7 +107,7 @@ test.each([
   [['40,'], 'rating area 1, age 40.'],
   [['40,0'], 'rating area 1, age 40.'],
   [[], 'Rates missing from rates.csv, which are not quoted (1): 11111WY0010001, rating area 1, age 40.'],
-])('the rate at 40 is unknown and named with %j', async (rows, message) => {
+])('the rate at age 40 is unknown and reported, given the rows %j', async (rows, message) => {
   const { rates, said } = await convertRates(['0-39,100', '41+,200', ...rows]);
   expect(rates).toEqual({ prices: { 0: 100, 41: 200 }, unknownAges: [40] });
   expect(said[0]).toContain(message);
@@ -188,7 +188,7 @@ test.each([
   ['No,56003,Yes,', 'ZipCodes: is empty'],
   ['No,56003,Yes,8200182007', 'ZipCodes: "8200182007"'],
   ['No,56005,No', 'Counties without a rating area in table1.csv (1): 56005.'],
-])('names and leaves out the service area row %s', async (row, message) => {
+])('reports and leaves out the service area row %s', async (row, message) => {
   expect(await convertPlaces({ areas: ['No,56001,No', row] })).toEqual({
     places: [{ ratingArea: 1, counties: ['56001'] }],
     said: [expect.stringContaining(message)],
@@ -288,7 +288,7 @@ test.each([
     },
     'States without rating areas in table1.csv (1): WY.',
   ],
-])('says why %j gives no premium', async (market, message) => {
+])('the import says why the CMS market %j gives no premium', async (market, message) => {
   const { premiums, said } = await convert(market);
   expect([premiums, said[0]]).toEqual([[], expect.stringContaining(message)]);
 });

@@ -80,7 +80,7 @@ test('one missing price column is a fault, even if there is no earlier market to
 test.each([
   ['99%', 0.995],
   ['0.98', 0.985],
-])('an EHB share of %s was cut off, and is estimated as %d', async (cell, ehbShare) => {
+])('an EHB share of %s counts as truncated, and is estimated as %d', async (cell, ehbShare) => {
   const market = { state: 'NJ', counties: ['34029'] };
   const table = makeExchangeTables(market)['Plans.csv'].replace('100%', cell);
   const { plans, notes } = await read(market, { 'Plans.csv': table });

@@ -31,7 +31,7 @@ const listResults = (store, market = 'TX 2027') =>
 
 const agreement = { said: [has('None differs')], agrees: [dallas, harris] };
 
-test('counts the values that agree', async () => {
+test('the landscape check counts the values that agree', async () => {
   expect(await check([one, two])).toEqual({
     said: [
       'Landscape check: 24 values agree (3 plan listings, 15 premiums, and 6 deductibles and maximums). None differs.',
@@ -97,7 +97,7 @@ test.each([
     changeFirst({ 'Medical Deductible - Individual - 94 Percent': '$0' }),
     'lacks the variant Silver 94',
   ],
-])('%s is a difference', async (_, plans, listed, text) => {
+])('the landscape check reports %s as a difference', async (_, plans, listed, text) => {
   expect(await check(plans, listed)).toEqual({
     said: expect.arrayContaining([has(text)]),
     differs: [harris],
@@ -209,11 +209,14 @@ test.each([
   ['FIPS County Code', 'Harris'],
   ['Rating Area', 'South'],
   [share, 'most'],
-])('an unreadable %s is named, and is no agreement', async (column, value) => {
-  const { said, ...results } = await check([one, two], changeFirst({ [column]: value }));
-  expect(said).toEqual([has(`landscape.csv row 3, ${column}`), has('None differs')]);
-  expect(results).toEqual({ agrees: [dallas] });
-});
+])(
+  'an unreadable %s in the landscape file is reported, and does not count as agreement',
+  async (column, value) => {
+    const { said, ...results } = await check([one, two], changeFirst({ [column]: value }));
+    expect(said).toEqual([has(`landscape.csv row 3, ${column}`), has('None differs')]);
+    expect(results).toEqual({ agrees: [dallas] });
+  },
+);
 
 test('a workbook with fewer columns is checked for those', async () => {
   const titles = Object.keys(rows[0]).slice(0, 6);
@@ -240,7 +243,7 @@ test('without premiums, no county agrees, because that would confirm any rates',
   expect(await check([one, two], cut)).toEqual({ said: [has('3 plan listings, 0 premiums')] });
 });
 
-test('a long list of differences is cut', async () => {
+test('the landscape check shortens a long list of differences', async () => {
   const plans = Array.from({ length: 30 * 8 }, (_, at) => ({
     insurer: 30_000 + Math.floor(at / 8),
     number: at % 8,
@@ -274,7 +277,7 @@ test('rates for some stored plans are checked together with the others', async (
   expect(await check([one], rows, { store, edit })).toEqual(agreement);
 });
 
-test('the rates of a variant are checked if they are its own', async () => {
+test('the landscape check covers a variant that has rates of its own', async () => {
   const store = new MemoryStore();
   await store.import(writeMarket([one, { ...two, variants: ['01', '06'] }]));
   store.edit('22222TX0010002-06', (plan) => Object.assign(plan.premiums[0].prices, { 40: 1 }));

@@ -87,7 +87,7 @@ describe('variants', () => {
     },
   );
 
-  test('a reduction keeps its cost sharing to itself, but all share a name', async () => {
+  test('an edit of Silver 94 changes only its own cost sharing, but the name of all variants', async () => {
     const store = openStore();
     await apply(store, `plan,planYear,planName,deductible,benefit\n${toId('06')},2026,Better,450,`);
     expect(read(store, ({ planCostShares }) => planCostShares.deductible)).toEqual([
@@ -127,7 +127,7 @@ describe('variants', () => {
     expect(plans[0].findings).toMatchObject([{ code: 'variants-differ', severity: 'illegal' }]);
   });
 
-  test('if one variant is kept, all are', async () => {
+  test("if one variant cannot be imported, none of the plan's variants is", async () => {
     const store = openStore();
     store.edit(toId('03'), (plan) => Object.assign(plan, { issuer: 'Other' }), { actor: 'bob' });
     const { plans, writes } = await review(store, toTable({ '01': 90, '03': 90 }, true));
@@ -194,7 +194,7 @@ describe('edits of one’s own since the export', () => {
     expect(readCopays(store).slice(0, 4)).toEqual([80, 80, 0, 80]);
   });
 
-  test('they stay in all variants, which get the other changes', async () => {
+  test("stay in all variants, which still get the file's other changes", async () => {
     const store = openStore();
     await apply(store, toTable({ '01': 90 }));
     const row = (variant, name, copay) =>
@@ -216,11 +216,11 @@ describe('JSON', () => {
     expect(store.plans[toId('00')].planCostShares.deductible).toBe(4000);
   });
 
-  test('other text is refused', async () => {
+  test('text that is neither JSON nor a table is refused', async () => {
     await expect(review(openStore(), 'Dear team\nhello')).rejects.toThrow('is neither a table nor JSON');
   });
 
-  test('what cannot be used is named, and the other plans are imported', async () => {
+  test('what cannot be used is reported, and the other plans are imported', async () => {
     const line = JSON.stringify(makeSilver(2)[1]);
     const { gaps, writes } = await review(
       openStore(),

@@ -200,7 +200,7 @@ test('a spreadsheet runs no text of a CSV file, and recognises its encoding', as
   expect(text).toEndWith(",'=1,'+1,'-1,'@x\r\n");
 });
 
-test('an export changes nothing of what no table can say', async () => {
+test('importing an exported table keeps the values that a table cannot express', async () => {
   const [plan] = await makePlans();
   if (plan === undefined) throw new Error('the table has plans');
   const stored = {

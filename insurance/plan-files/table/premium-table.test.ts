@@ -47,7 +47,7 @@ test.each([
 });
 
 test.each(['N/A', '-', 'None', '#N/A', '1100*', '0', '9999'])(
-  'names a rate of %p, and does not quote its ages',
+  'reports a rate of %p, and does not quote its ages',
   async (cell) => {
     expect(await read(`${header}\nP,2026,1,01001,300,${cell},1200`)).toEqual({
       premiums: [{ ...area, prices: { 0: 300, 64: 1200 }, unknownAges: [62, 63] }],
@@ -99,13 +99,13 @@ test.each([
   expect([premiums, said.join('\n')]).toEqual([undefined, expect.stringContaining(problem)]);
 });
 
-test('names rates without a place', async () => {
+test('reports rates that have no counties', async () => {
   expect((await read(`${header}\nP,2026,1,,300,900,1200`)).said).toEqual([
     'rates.csv row 2, counties: is missing, so these rates apply nowhere (plan P).',
   ]);
 });
 
-test('an export may be multiplied, even where a plan has no rates', async () => {
+test('exported rates can be multiplied by a factor and imported, even where a plan has no rates', async () => {
   const stored = {
     ...plan,
     premiums: [

@@ -56,7 +56,7 @@ test('stored variants follow variant 01, unless their rows say something new', a
   });
 });
 
-test('nothing changes with an unchanged or implausible rate, or for one variant alone', async () => {
+test("no variant's rates change if the new rate is equal, implausible, or for one variant alone", async () => {
   expect(await change(['01', 400])).toEqual({ rates: ['S-01 400'], said: [] });
   expect((await change(['01', 4200])).rates).toEqual(['S-01 400']);
   expect((await change(['01', 400], ['04', 430])).rates).toEqual(['S-04 400', 'S-01 400']);

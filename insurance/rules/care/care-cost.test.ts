@@ -61,7 +61,7 @@ test.each([
   ],
   ['a price in words is unknown', [use('specialist', 180)], { unknownService: 'specialist' }],
   ['an unlisted service is unknown', [use('massage', 180)], { unknownService: 'massage' }],
-])('%s', (_, care, expected) => {
+])('the cost of care: %s', (_, care, expected) => {
   expect(price(care)).toMatchObject(expected);
 });
 

@@ -33,7 +33,7 @@ test.each([
   ['Not covered', 'Not covered', {}],
   ['30', '', { copay: 30, deductibleApplies: 'no' }],
   ['', '0,25', { coinsurance: 0.25, deductibleApplies: 'no' }],
-])('reads the price of %p and %p', (copay, coinsurance, price) => {
+])('reads a price from the copay %p and the coinsurance %p', (copay, coinsurance, price) => {
   const text = [...new Set([copay, coinsurance])].filter((cell) => cell !== '' && cell !== none).join('; ');
   const unreadable: string[] = [];
   expect(readPrice(copay, coinsurance, (cell) => unreadable.push(cell))).toEqual({ ...price, text } as never);
@@ -65,7 +65,7 @@ test.each([
   expect(readPrice(copay, coinsurance, () => {})).toMatchObject({ ...price, text: expect.any(String) });
 });
 
-test('guesses no price', () => {
+test('an unclear price is kept as text instead of being guessed', () => {
   const unreadable: string[] = [];
   const read = (copay: string, coinsurance: string) =>
     readPrice(copay, coinsurance, (cell) => unreadable.push(cell));
@@ -128,11 +128,11 @@ test.each([
   [{ tier: 'out-of-network', coinsurance: 1 }, 'Not covered (you pay 100%)'],
   [{ text: '35 USD' }, '“35 USD” (as text)'],
   [{}, 'No price given'],
-] as const)('displays %j as %p', (price, text) => {
+] as const)('displays the price %j as %p', (price, text) => {
   expect(toPrice(price)).toBe(text);
 });
 
-test('what is written or displayed reads back', () => {
+test('any price that is written or displayed is parsed back to the same price', () => {
   const copay = fc.integer({ min: 1, max: 999_999 }).map((cents) => cents / 100);
   const coinsurance = fc.integer({ min: 1, max: 10_000 }).map((points) => points / 10_000);
   const per = fc.constantFrom('visit', 'day', 'stay', 'prescription');

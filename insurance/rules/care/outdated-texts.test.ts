@@ -16,7 +16,7 @@ test.each([
   ['another property', { ...filed, text: 'Twenty' }, { notes: 'New' }, 'Twenty'],
   ['a copay that the text has had all along', { ...filed, copay: 2 }, { copay: 20 }, '$20'],
   ['a first amount for a text', { covered: true, text: 'Twenty' }, { copay: 20 }, 'Twenty'],
-])('after %s', (_, before, change, text) => {
+])("a benefit's price text is dropped only if it is outdated, after %s", (_, before, change, text) => {
   const after = toPlan({ ...before, ...change });
   dropOutdatedTexts(toPlan(before), after);
   expect([after.benefits[0].text, after.benefits[0].otherTiers[0].text]).toEqual([text, text]);

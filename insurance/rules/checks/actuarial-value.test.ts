@@ -32,7 +32,7 @@ test.each([
   expect(estimate('0.7', {}, more).range).toEqual(range);
 });
 
-test('what is unknown is not 0', () => {
+test('an actuarial value that cannot be estimated is undefined, not 0', () => {
   expect(estimate('', { outOfPocketLimit: undefined })).toEqual({
     filed: undefined,
     change: undefined,

@@ -52,7 +52,7 @@ test.each([
     ({ premiums }) => premiums.push({ ...premiums[0], ratingArea: 2 }),
   ],
   ['contradiction', 'plan type: HMO, PPO', inVariants(['04'], set({ planType: 'PPO' }))],
-])('%s: %s', (code, text, edit) => {
+])('an edit gets the finding %s with the text "%s"', (code, text, edit) => {
   expect(
     checkChanges(change(edit)).filter((each) => each.code === code && each.text.includes(text)),
   ).toHaveLength(1);

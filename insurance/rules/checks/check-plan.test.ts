@@ -52,7 +52,9 @@ describe('amounts', () => {
     [setLimits({ familyDeductible: 15_000 }), []],
     [setLimits({ familyDeductible: 10_100 }), ['odd-family-amount unusual familyDeductible']],
     [price({ copay: 800 }), ['high-copay unusual specialist']],
-  ])('case %#', (edit, expected) => expect(checkOne('01', edit)).toEqual(expected));
+  ])('get exactly the expected findings in case %#', (edit, expected) =>
+    expect(checkOne('01', edit)).toEqual(expected),
+  );
 
   test("a linked service's own deductible counts", () => {
     const plan = planNumber('1');
@@ -64,7 +66,7 @@ describe('amounts', () => {
     ]);
   });
 
-  test('a dental plan has none, and a plan without a metal level only unusual ones', () => {
+  test('get no findings in a dental plan, and only "unusual" ones without a metal level', () => {
     expect(checkOne('01', deductible(9000), { metalLevel: 'Low' })).toEqual([]);
     expect(checkOne('01', maximum(86_000), { metalLevel: undefined })[0]).toBe(
       'maximum-above-limit unusual outOfPocketLimit',
@@ -153,7 +155,7 @@ describe('variants (45 CFR 156.420)', () => {
     ['06', rates({ ratingArea: 2 }), [1, 2].map((area) => `rates-differ illegal ${area} 01,02,03,04,05,06`)],
     ['00', rates({ ratingArea: 2 }), []],
     ['06', (plan) => delete plan.premiums, []],
-  ])('case %#, in variant %s', (variant, edit, expected) => {
+  ])('get exactly the expected findings in case %#, an edit of variant %s', (variant, edit, expected) => {
     expect(summarize(makeVariants(inVariants([variant], edit)))).toEqual(expected);
   });
 });
@@ -162,7 +164,7 @@ describe('rates (45 CFR 147.102)', () => {
   const withAge = (age, rate) => rates({ prices: { ...byAge(400.1), [age]: rate } });
   const offCurve = ['age-curve illegal 1'];
 
-  test('a typo is named by its age, also at 21', () => {
+  test('a typo is reported with its age, also at 21', () => {
     const variants = makeVariants(withAge(21, 40.1));
     expect(summarize(variants)).toEqual(['age-curve illegal 1 00,01,02,03,04,05,06']);
     expect(checkPlan(variants)[0].text).toBe(
@@ -185,5 +187,7 @@ describe('rates (45 CFR 147.102)', () => {
     [[rates({ tobaccoPrices: byAge(600.15) })], []],
     [[rates({ tobaccoPrices: byAge(610) })], ['tobacco-rate illegal 1']],
     [[rates({ tobaccoPrices: byAge(60) })], ['tobacco-rate unusual 1']],
-  ])('case %#', (edits, expected) => expect(checkOne('01', ...edits)).toEqual(expected));
+  ])('get exactly the expected findings in case %#', (edits, expected) =>
+    expect(checkOne('01', ...edits)).toEqual(expected),
+  );
 });

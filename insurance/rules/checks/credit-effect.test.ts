@@ -49,7 +49,7 @@ test.each([
   ['two plans that swap their rates', [change(lowest, rated({ 0: 400 })), change(second, rated({ 0: 300 }))]],
   ['a stored plan that is not declared', [change(silver(4, 600), rated({ 0: 100 }))]],
   ['an EHB share without rates', [change({ ...silver(4, 1), premiums: undefined }, { ehbShare: 0.99 })]],
-])('%s changes none', (_, changes) => {
+])('%s changes no tax credit', (_, changes) => {
   expect(tell(changes)).toEqual({ mayChange: false, lines: [expect.stringContaining('moves no benchmark')] });
 });
 
@@ -60,7 +60,7 @@ test('an undeclared market has no credits to change', () => {
   });
 });
 
-test('a new name needs no market', () => {
+test("renaming a plan affects no market's tax credits", () => {
   expect(listAffectedMarkets([change(second, { planName: 'New' })])).toEqual([]);
 });
 

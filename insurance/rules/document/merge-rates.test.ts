@@ -110,7 +110,7 @@ test('an unknown rate never replaces a stored one, and a correction ends it', ()
   });
 });
 
-test.each([0, 9999, 766, 254])('a rate of %p counts only if it is confirmed', (rate) => {
+test.each([0, 9999, 766, 254])('the implausible rate %p is stored only if it is confirmed', (rate) => {
   const rows = [row({ ages: { 40: rate } })];
   expect(merge([houston], rows)).toMatchObject({
     premiums: [houston],

@@ -120,7 +120,7 @@ describe('a drug has one price in all plans', () => {
     );
   });
 
-  test("unless it is stated, or only the brand's generic is covered", () => {
+  test("unless the price is stated, or only the brand's generic is covered", () => {
     const lists = [{ [thinnerBrand]: 'BRAND' }, { [thinner]: 'GENERIC' }];
     expect(listDrugs(lists, take({ rxcui: thinnerBrand, price: 550 }))).toMatchObject([
       { estimate: { price: 550, priceSource: 'request' } },
@@ -191,7 +191,7 @@ describe('an estimate', () => {
     ]);
   });
 
-  test('goes by the kind of drug if the coverage is unknown', () => {
+  test('uses the benefit for the kind of drug if the coverage is unknown', () => {
     const [{ drugs }] = quoteLists([undefined], take(statin, thinnerBrand, antibody)).items;
     expect(drugs.map(({ estimate }) => estimate.service)).toEqual([
       'generic-drugs',
@@ -254,13 +254,13 @@ describe('a plan that does not cover a costly drug', () => {
     },
   );
 
-  test('is also one that lists it in a tier whose benefit it excludes', () => {
+  test('includes a plan that lists the drug in a tier whose benefit is not covered', () => {
     const plan = { benefits: [{ code: 'specialty-drugs', covered: false }] };
     const [item] = quoteLists([{ [antibody]: 'SPECIALTY' }], take(antibody), { plan }).items;
     expect([item.uncoveredCost, item.drugs[0].estimatedCost]).toEqual([12 * 6474, 12 * 6474]);
   });
 
-  test('is also one whose tier says so, unless the drug is never filled', () => {
+  test('includes a plan with the drug in the tier NOT-COVERED, unless it is never filled', () => {
     const quoteTier = (tier, fills) =>
       quoteLists([{ [antibody]: tier }], take({ rxcui: antibody, fills })).items[0];
     const items = [quoteTier('NOT-COVERED'), quoteTier('NON-FORMULARY'), quoteTier('NOT-COVERED', 0)];

@@ -41,11 +41,11 @@ test('a list is not blamed for drugs that the catalog lacks', () => {
 const hundred = toRows(range(1, 100));
 
 test.each([
-  ['a tenth', { [second]: toRows(range(11, 90)) }, [first, second], undefined],
-  ['more, despite new drugs', { [second]: toRows(range(12, 200)) }, [first, second], 11],
+  ['a tenth of its drugs', { [second]: toRows(range(11, 90)) }, [first, second], undefined],
+  ['more than a tenth, despite new drugs', { [second]: toRows(range(12, 200)) }, [first, second], 11],
   ['its list', {}, [first, second], 100],
   ['its list, but no longer exists', {}, [first], undefined],
-])('a plan loses %s', (_, next, existing, lost) => {
+])('only a large loss of listed drugs is reported: a plan loses %s', (_, next, existing, lost) => {
   const earlier = makeLists({ [first]: hundred, [second]: hundred });
   expect(findLosses(earlier, makeLists({ [first]: hundred, ...next }), new Set(existing))).toEqual(
     lost === undefined ? [] : [{ planIds: [second], lost, before: 100 }],

@@ -220,26 +220,29 @@ test.each([
   ['unknown', undefined, other, 'is not on the 2027 drug list.'],
   ['unknown', brand('BRAND'), undefined, "Check the insurer's drug list."],
   ['none', brand('SPECIALTY-DRUGS'), brand('FIVE-SPECIALTY'), undefined],
-])('a renewal says %s from %j to %j', (change, before, now, ending) => {
-  const toMarket = (year) =>
-    makeMarket([toPlan(first, 400, { objectId: `example.com:${first}-01:${year}` })], year);
-  const toData = (row) => makeDrugData(row ? { [first]: [row] } : {});
-  const renewal = renew(
-    { people: [{ age: 40, drugs: [{ rxcui: statinBrand }] }] },
-    `example.com:${first}:2026`,
-    {
-      state: 'TX',
-      before: toMarket(2026),
-      now: toMarket(2027),
-      crosswalk: toCrosswalk(),
-      drugsBefore: toData(before),
-      drugsNow: toData(now),
-    },
-  );
-  expect(renewal.drugs).toMatchObject([{ change }]);
-  const note = renewal.notes.find(({ code }) => code.startsWith('drug-'));
-  expect(note?.text.slice(-ending?.length)).toBe(ending);
-});
+])(
+  'a renewal reports the drug change %s when its listing goes from %j to %j',
+  (change, before, now, ending) => {
+    const toMarket = (year) =>
+      makeMarket([toPlan(first, 400, { objectId: `example.com:${first}-01:${year}` })], year);
+    const toData = (row) => makeDrugData(row ? { [first]: [row] } : {});
+    const renewal = renew(
+      { people: [{ age: 40, drugs: [{ rxcui: statinBrand }] }] },
+      `example.com:${first}:2026`,
+      {
+        state: 'TX',
+        before: toMarket(2026),
+        now: toMarket(2027),
+        crosswalk: toCrosswalk(),
+        drugsBefore: toData(before),
+        drugsNow: toData(now),
+      },
+    );
+    expect(renewal.drugs).toMatchObject([{ change }]);
+    const note = renewal.notes.find(({ code }) => code.startsWith('drug-'));
+    expect(note?.text.slice(-ending?.length)).toBe(ending);
+  },
+);
 
 test('a list without a date is not a missing list', () => {
   const person = { drugs: [{ rxcui: statin }] };
@@ -257,7 +260,7 @@ test.each([
   ['a deductible that lasts all year', 'PREFERRED-BRAND', { price: 150 }, undefined],
   ['a single fill', 'PREFERRED-BRAND', { price: 900, fills: 1 }, undefined],
   ['no deductible', 'SPECIALTY', { price: 9000 }, undefined],
-])('the first month of a drug with %s', (_, tier, more, firstMonthCost) => {
+])('calculates firstMonthCost for a drug with %s', (_, tier, more, firstMonthCost) => {
   const [drug] = askOne([[thinner, tier]], { drugs: [{ rxcui: thinner, ...more }] }).drugs;
   expect(drug.firstMonthCost).toBe(firstMonthCost);
 });

@@ -156,7 +156,7 @@ test.each([
   ['slimtide 20 mg/2 ml', 'has another volume', '71'],
   ['sneezex 120 mg', 'fits only a longer name', '91'],
   [`thyrox 50 mcg${' '.repeat(200)}ER`, 'is too long', '50'],
-])('"%s" is not clear, because it %s', (label, _, rxcui) => {
+])('the drug label "%s" has no clear match, because it %s', (label, _, rxcui) => {
   const [best] = pharmacy(label, 3);
   expect([best.products[0].rxcui, best.isClear]).toEqual([rxcui, false]);
 });

@@ -15,7 +15,7 @@ test.each([
   ['NON-FORMULARY-BRANDS', undefined],
   ['LOW-COST-SHARE', undefined],
   ['TIER-2', undefined],
-])('the words of %s say %s', (name, kind) => {
+])('the drug tier named %s is of the kind %s', (name, kind) => {
   expect(readKind(name)?.kind).toBe(kind);
 });
 
@@ -51,7 +51,7 @@ test('the lowest numbered tier with three common brands is that of preferred bra
   );
 });
 
-test('without such a tier, the position decides', () => {
+test("if no numbered tier has common brands, a tier's position decides its kind", () => {
   const kindsOf = (count) =>
     classify(Object.fromEntries(Array.from({ length: count }, (_, at) => [`TIER-${at + 1}`, []]))).map(
       (text) => text.split(' ')[0],

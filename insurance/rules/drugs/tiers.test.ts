@@ -29,7 +29,7 @@ test.each([
     `TIER-ONE TIER-TWO TIER-THREE TIER-FOUR TIER-FIVE TIER-SIX BRAND FOUR-NON-PREFERRED-BRAND-AND-GENERIC
      PREFERRED-SPECIALTY MEDICAL-BENEFIT NON-PREVENTIVE PREVENTIVE-BRAND GENERIC-SPECIALTY`,
   ],
-])('with the four usual benefits, these tiers select %s', (service, tiers) => {
+])('with the four usual drug benefits, the matching tier names select %s', (service, tiers) => {
   for (const tier of words(tiers)) expect([tier, choose(tier)]).toEqual([tier, service]);
 });
 

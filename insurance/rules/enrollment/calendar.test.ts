@@ -33,7 +33,7 @@ test.each([
   ['2027-03-10', { isTribal: true }, 'open tribal 2027-03-31 for 2027-04-01'],
   ['2026-11-20', { start: '2027-02-01' }, 'not-begun open-enrollment 2027-01-15 for 2027-02-01'],
   ['2026-12-27', { start: '2027-07-01' }, 'other-start for 2027-07-01'],
-])('on %s, %j is %s', (today, household, expected) => {
+])('on %s, the enrollment status of the household %j is %s', (today, household, expected) => {
   const { status, right, deadline, start } = on(today, household);
   expect([status, right, deadline, 'for', start].filter(Boolean).join(' ')).toBe(expected);
 });

@@ -71,7 +71,7 @@ test.each([
   });
 });
 
-test("the model's actuarial value of a plan", () => {
+test('the cost model gives a sample plan the expected actuarial value', () => {
   expect(findActuarialValue(toPlanCard(makePlan('plan', 100, design)), 2027)).toBeCloseTo(0.72721, 4);
 });
 

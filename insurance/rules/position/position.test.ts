@@ -184,7 +184,7 @@ test('compares small groups in one quarter of both years', () => {
   expect(ratingAreas[0].benchmarks).toEqual([]);
 });
 
-test('follows the crosswalk, and else the same id', () => {
+test("last year's plan is found through the crosswalk, or else by the same ID", () => {
   const { of } = compare(
     ['Kept', 'Moved', 'Merged', 'New', 'Reused'].map((name) => plan(name, 440)),
     {

@@ -31,7 +31,7 @@ test('an adult in Texas has the coverage gap, three silver variants, and the end
   ]);
 });
 
-test('New York has Medicaid and its own program instead, where a plan has no price', () => {
+test('in New York, the income ranges of Medicaid and the Essential Plan come before those with prices', () => {
   const [medicaid, essential, next] = traceSilver({}, { state: 'NY' }).ranges;
   expect(medicaid).toMatchObject({ to: 22_024, programs: ['medicaid'], deductible: undefined });
   expect(medicaid.prices[0]).toEqual({ income: 0 });
@@ -62,7 +62,7 @@ test('the sum to repay is the credit that the plan got, for the months of covera
   expect(repay({ income: 63_841 })).toEqual([undefined, undefined]);
 });
 
-test('it covers the first item, the picks and the cheapest silver plan, each once', () => {
+test('byIncome covers the first item, the picks and the cheapest silver plan, each once', () => {
   const names = (request) => ask(plans, request).byIncome?.map(({ planName }) => planName);
   const filter = { objectId: ['example.com:second-01:2027'] };
   expect(names({ include, filter })).toEqual(['second', 'first']);
@@ -72,7 +72,7 @@ test('it covers the first item, the picks and the cheapest silver plan, each onc
   expect(names({})).toBeUndefined();
 });
 
-test('it needs no income', () => {
+test('byIncome works without an income in the request', () => {
   const plan = traceSilver({ income: undefined });
   expect(listStarts(plan)).toEqual(listStarts(traceSilver({})));
   expect(plan.ranges.some(({ isCurrent }) => isCurrent)).toBe(false);

@@ -22,11 +22,17 @@ test.each([
     [0, 1],
     '01',
   ],
-  ['nor does an unknown price', { ...couple, jobOffer: { employee: 0 } }, undefined, [0, 1], '05'],
+  [
+    'an offer without a price leaves nobody out',
+    { ...couple, jobOffer: { employee: 0 } },
+    undefined,
+    [0, 1],
+    '05',
+  ],
   ['a spouse keeps Silver 87', mixed, undefined, [0], '05'],
   ['the other has a policy, too', mixed, 'second', [1], '01'],
   ['Silver 73 is not worth two policies', { ...mixed, income: 50_000 }, undefined, [0, 1], '01'],
-])('%s', async (_, request, policy, quoted, variant) => {
+])('chooses who is on the quoted policy: %s', async (_, request, policy, quoted, variant) => {
   const { people, items } = await quote(request, policy);
   expect(people.flatMap(({ isQuoted }, at) => (isQuoted ? at : []))).toEqual(quoted);
   expect(items[0]).toMatchObject({ variant, premium: 500 * quoted.length });

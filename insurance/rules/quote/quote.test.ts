@@ -101,7 +101,7 @@ describe('the credit', () => {
     ['OR', 30000, [40], 'other-program', ['state-program']],
     ['TX', 50000, [66, 60], 'estimated', ['medicare', 'none']],
     ['PR', 30000, [40], 'unknown-state', ['none']],
-  ])('in %s with $%d at %j is %s', (state, income, people, status, programs) => {
+  ])('in %s with $%d and the ages %j has the status %s', (state, income, people, status, programs) => {
     const answer = ask(plans, { income, people }, { state });
     expect([answer.subsidy.status, answer.people.map(({ program }) => program)]).toEqual([status, programs]);
   });

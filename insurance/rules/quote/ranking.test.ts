@@ -30,7 +30,7 @@ test('a Silver 94 that wins by itself is picked once', () => {
   expect(pick(silvers, 20_000)).toEqual([['C1', '06', 2, true]]);
 });
 
-test('Silver 73 has no place of its own', () => {
+test('no pick is reserved for a Silver 73 plan', () => {
   expect(pick([...bronzes, ...silvers], 38_000).map(([name]) => name)).toEqual(['A2', 'A1', 'B1']);
 });
 

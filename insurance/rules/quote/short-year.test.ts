@@ -65,11 +65,11 @@ test.each([
   ['a named stay, with the whole deductible', { care: [{ service: 'hospital-stay', price: 7000 }] }, 3000],
   ['no care that has a count of 0', { care: [{ service: 'primary-care', count: 0 }] }, 0],
   ['all of a birth', { careYear: 'birth' }, 230 + 2000 + 0.2 * 9070],
-])('six months have %s', (_, person, careCost) => {
+])('the cost of care for six months of coverage includes %s', (_, person, careCost) => {
   expect(quoteFrom('07-01', person).items[0]).toMatchObject({ careCost, yearlyCost: 2400 + careCost });
 });
 
-test('a part of a visit costs whole cents', () => {
+test('the cost of a prorated visit is rounded to whole cents', () => {
   const { careCostParts } = quoteFrom('06-01', {
     care: [{ service: 'hospital-stay', count: 2, price: 333.33 }],
   }).items[0];

@@ -73,7 +73,10 @@ test.each([
   ],
   [{ income: 63_000 }, open, { kind: 'near-limit' }],
   [{ coverage: 'dental' }, loss, { kind: 'picks' }],
-])('the first case that applies to %j', (given, calendar, situation) => {
-  const request = { people: [{ age: 40 }], income: 40_000, ...given };
-  expect(findSituation(request, ask(plans, request, { state: 'OH' }), calendar)).toMatchObject(situation);
-});
+])(
+  'findSituation returns the first situation that applies to the household %j',
+  (given, calendar, situation) => {
+    const request = { people: [{ age: 40 }], income: 40_000, ...given };
+    expect(findSituation(request, ask(plans, request, { state: 'OH' }), calendar)).toMatchObject(situation);
+  },
+);

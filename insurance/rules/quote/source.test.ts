@@ -11,7 +11,7 @@ test.each([
   [[cms, { ...cms, publisher: 'Georgia Access' }], { date: cms.date, landscape: 'agrees' }],
   [[cms, { landscape: 'unchecked' }], { landscape: 'unchecked' }],
   [[{ landscape: 'unchecked' }, { ...cms, landscape: 'differs' }], { landscape: 'differs' }],
-])('of the sources %j, this holds for all: %j', (sources, merged) => {
+])('the data sources %j merge into %j', (sources, merged) => {
   expect(mergeSources(sources)).toEqual(merged);
 });
 
@@ -23,7 +23,7 @@ test('names the first counties that differ, and counts the rest', () => {
   );
 });
 
-test('says what is known of a source, and nothing if nothing is', () => {
+test('a source is described by its publisher and date, and not at all if both are unknown', () => {
   expect(describeSource(cms)).toContain('(CMS), as of December 3, 2024.');
   expect(describeSource({ ...cms, date: undefined })).toContain('(CMS), in files without a date.');
   expect(describeSource({ ...cms, publisher: undefined })).toContain('as of December 3, 2024.');

@@ -15,7 +15,7 @@ function collect(plans) {
 
 const declared = { source, counties: ['48113', county], fingerprints: [0, collect([a, b]).get(county)] };
 
-test('is the same in every version, because declarations store it', () => {
+test("a county's fingerprint is the same in every version, because declarations store it", () => {
   expect(toFingerprint(county, makeMarket([a, b]).cards)).toBe(620_905_870);
 });
 
@@ -49,14 +49,17 @@ test.each([
   ['an earlier end', [a, { ...b, validTo: '2027-01-31' }], edited],
   ['a deleted plan', [a], edited],
   ['an added plan', [a, b, makePlan('C', 1)], edited],
-])('after %s, a server and a folder say the same', (_, plans, expected) => {
-  expect(confirmSource(declared, county, makeMarket(plans).cards, () => true)).toEqual(expected);
-  const settled = settleSources([declared], collect(plans));
-  const findIn = (place) => settled.find(({ counties }) => counties.includes(place)).source;
-  expect([findIn(county), findIn('48113')]).toEqual([expected, source]);
-});
+])(
+  'after %s, a server and a folder agree on whether the landscape check still holds',
+  (_, plans, expected) => {
+    expect(confirmSource(declared, county, makeMarket(plans).cards, () => true)).toEqual(expected);
+    const settled = settleSources([declared], collect(plans));
+    const findIn = (place) => settled.find(({ counties }) => counties.includes(place)).source;
+    expect([findIn(county), findIn('48113')]).toEqual([expected, source]);
+  },
+);
 
-test('without fingerprints, any later write of a listed plan counts, but a difference stays one', () => {
+test('without fingerprints, a later write of a listed plan ends the status "agrees", but not "differs"', () => {
   const { cards } = makeMarket([a, makePlan('A', 1, { variant: '02' })]);
   const confirm = (variant, own = source) =>
     confirmSource({ source: own }, county, cards, ({ kind }) => kind.variant === variant);

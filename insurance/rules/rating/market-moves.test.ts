@@ -21,12 +21,12 @@ test.each([
   ['a plan that gives up a county', {}, soldIn('48201'), ['leaves 2027']],
   ['a plan that gains a county', soldIn('48201'), {}, []],
   ['a plan that changes its year', {}, { planYear: 2028 }, ['leaves 2027', 'enters 2028']],
-])('the moves of %s', (_, before, after, expected) => {
+])('lists the markets that are entered or left by %s', (_, before, after, expected) => {
   const moves = listMarketMoves('p', before && { ...silver, ...before }, after && { ...silver, ...after });
   expect(moves.map(({ direction, market }) => `${direction} ${market.planYear}`)).toEqual(expected);
 });
 
-test('a plan that never counted does not begin to by leaving a county, and no plan does in an undeclared market', () => {
+test('a plan becomes optional for the benchmark only by entering a declared market, or if it was declared', () => {
   const moves = [
     { objectId: 'new', direction: 'enters' },
     { objectId: 'declared', direction: 'leaves' },

@@ -56,7 +56,7 @@ test.each([
   [{ ...byAge, lastAge: 5 }, 14],
   [{ ...byTier, lastAge: 29 }, 50],
   [{ prices: { 21: 500 } }, 20],
-])('%j is not sold at %d', (premium, age) => {
+])('a plan with the rates %j is not sold at age %d', (premium, age) => {
   expect(price(premium, [age])).toBe('not-sold');
 });
 
@@ -129,7 +129,7 @@ test('the day selects the quarter; without one, the first rates apply', () => {
   expect(days.map((day) => price(quarters, [21], { day }))).toEqual([40000, 40000, 44000, 'not-sold']);
 });
 
-test('of two rates at one place the higher counts', () => {
+test('the higher rate applies if a plan has two for one place', () => {
   const premiums = [
     { ratingArea: 1, prices: { 0: 800 } },
     { ratingArea: 2, prices: { 0: 1 } },

@@ -63,10 +63,13 @@ test.each([
   [['network'], {}, { planType: 'EPO' }],
   [['network', 'out-of-network'], { planType: 'PPO' }, {}],
   [['deductible'], limits(1999, 9000), {}],
-])('a switch gives up %j, against the successor or else the current plan', (losses, held, other) => {
-  expect(tell([plan('A1', 600, held), plan('A2', 400, other)]).option.losses).toEqual(losses);
-  expect(tell([plan('A2', 400, other)], {}, { current: held }).option.losses).toEqual(losses);
-});
+])(
+  'a switch of plans lists the losses %j, compared with the successor or else the current plan',
+  (losses, held, other) => {
+    expect(tell([plan('A1', 600, held), plan('A2', 400, other)]).option.losses).toEqual(losses);
+    expect(tell([plan('A2', 400, other)], {}, { current: held }).option.losses).toEqual(losses);
+  },
+);
 
 test.each([
   ['listed', 'generic-listed', true],
@@ -99,7 +102,7 @@ test.each([
   expect([found.kind, found.cheaper?.drawback]).toEqual(['stay', 'risk']);
 });
 
-test('the best choice is among the three alternatives, if need be in place of the pick', () => {
+test('the best choice is always among the three alternatives, even if it displaces another', () => {
   const silver = (name, rate) => plan(name, rate, limits(2000, 5000));
   const bronze = (name, rate, most) => plan(name, rate, { metalLevel: 'Bronze', ...limits(3000, most) });
   const now = [
@@ -153,12 +156,12 @@ test('no amount is named that rests on the typical price of a specialty drug', (
   expect([same.saving, same.changes]).toEqual([{ kind: 'premium', amount: 100 }, ['costly-drug']]);
 });
 
-test("an earlier server's answer is no reason to stay", () => {
+test('a renewal from an older server is recognized as such', () => {
   const answers = [{}, { alternatives: [{ rules: [] }] }, askRenewal([own]).quote.renewal];
   expect(answers.map(isFromCurrentServer)).toEqual([false, false, true]);
 });
 
-test('a silver plan that is not stored with the reductions of the household is not similar', () => {
+test("a silver plan that lacks the household's cost-sharing variant does not count as similar", () => {
   const { quote } = tell([plan('B1', 500, { metalLevel: 'Silver' }), plan('C1', 900)], {
     income: 20_000,
     credit: 0,
@@ -204,7 +207,7 @@ test.each([
     'Income is $260 under the poverty line.',
     /\$15,960\. Confirm the income they really expect/,
   ],
-])('a lost credit has its distance: %j', (request, title, text) => {
+])('a lost tax credit is explained by the distance to the income limit: %j', (request, title, text) => {
   const found = tell([own, plan('B1', 700)], request);
   expect([found.kind, found.title]).toEqual(['credit-lost', title]);
   expect(found.text).toMatch(text);
@@ -246,6 +249,6 @@ test.each([
   ['weaker-reductions', { income: 30_000, previousIncome: 20_000 }],
   ['credit-gained', { income: 40_000, previousIncome: 90_000 }],
   ['turns-26', { people: [{ age: 55 }, { age: 26 }] }],
-])('a household that stays hears of %s', (change, request) => {
+])('a household that should keep its plan is still told of the change %s', (change, request) => {
   expect(tell([own, plan('B1', 700)], request)).toMatchObject({ kind: 'stay', changes: [change] });
 });

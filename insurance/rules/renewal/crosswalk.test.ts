@@ -27,7 +27,7 @@ test.each([
   ['rows that disagree', 'D', '48201', undefined, 'ambiguous'],
   ['the same id without a row for the place', 'B', '48201', undefined, 'B'],
   ['the same id without any row', 'E', '48201', undefined, 'E'],
-])('%s', (_, planId, county, zipCode, expected) => {
+])("the crosswalk finds a plan's successor: %s", (_, planId, county, zipCode, expected) => {
   const successor = findSuccessor(crosswalk, planId, { county, zipCode });
   expect(successor.planId ?? successor.kind).toBe(expected);
 });

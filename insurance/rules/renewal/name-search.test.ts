@@ -65,7 +65,7 @@ test('a name that no plan has finds the closest ones, and says so', () => {
   expect([first, isInexact]).toEqual([6, true]);
 });
 
-test('an insurer that is not there finds nothing, and no text finds all', () => {
+test('an unknown insurer finds no plan, and a blank search finds all', () => {
   expect(search('Humana')[0]).toEqual([]);
   expect(search(' ')[0]).toHaveLength(plans.length);
 });

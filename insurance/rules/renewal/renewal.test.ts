@@ -84,12 +84,15 @@ test.each([
   ['05', undefined, true],
   ['01', true, true],
   ['01', undefined, false],
-])('variant %s and wasCreditEligible %p: had the credit that ends, %p', (variant, wasCreditEligible, had) => {
-  const people = [{ age: 40, isCreditEligible: false, wasCreditEligible }];
-  const renewal = ask(toId(`${first}-${variant}`), { income: 30_000, people });
-  expect([renewal.previous.credit > 0, renewal.credit]).toEqual([had, 0]);
-  expect(codes(renewal).includes('same-eligibility')).toBe(!had);
-});
+])(
+  "with variant %s and wasCreditEligible %p, last year's premium had a tax credit: %p",
+  (variant, wasCreditEligible, had) => {
+    const people = [{ age: 40, isCreditEligible: false, wasCreditEligible }];
+    const renewal = ask(toId(`${first}-${variant}`), { income: 30_000, people });
+    expect([renewal.previous.credit > 0, renewal.credit]).toEqual([had, 0]);
+    expect(codes(renewal).includes('same-eligibility')).toBe(!had);
+  },
+);
 
 test('a child of 0 was not in the premium or the household', () => {
   const renewal = ask(current, { ages: [40, 0], income: 70_000, householdSize: 3 });
@@ -139,7 +142,7 @@ test.each([
   ['no-credit', current, { income: 200_000 }],
   ['other-variant', toId(`${first}-05`), { income: 50_000 }],
   ['different-people', current, { people: [{ age: 65, program: 'medicare' }, { age: 60 }] }],
-])('notes %s', (code, currentPlan, request) => {
+])('a renewal has the note %s only if it applies', (code, currentPlan, request) => {
   expect(codes(ask(currentPlan, request))).toEqual(expect.arrayContaining([code, 'year-younger']));
   expect(codes(ask(current, { ages: [28, 26], income: 60_000 }))).not.toContain(code);
 });

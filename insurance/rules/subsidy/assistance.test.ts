@@ -32,13 +32,16 @@ describe('two people of 40 with $45,000', () => {
     [{ needsCoverage: false }, 255, '04', 520, 30, false],
     // Half of the couple's $775, not the $255 of someone who pays the household's whole share.
     [{ needsCoverage: false, hasOtherPlan: true }, 388, '04', 520, 30, false],
-  ])('if one has %j', (person, credit, variant, premium, careCost, isQuoted) => {
-    expect(quoteWith(person)).toMatchObject({
-      subsidy: { credit, silverVariant: variant, monthlyContribution: 265.45 },
-      people: [{ isQuoted: true }, { isQuoted, program: 'none' }],
-      items: [{ variant, premium, netPremium: premium - credit, careCost }],
-    });
-  });
+  ])(
+    'get the expected credit, variant, and premium if one has %j',
+    (person, credit, variant, premium, careCost, isQuoted) => {
+      expect(quoteWith(person)).toMatchObject({
+        subsidy: { credit, silverVariant: variant, monthlyContribution: 265.45 },
+        people: [{ isQuoted: true }, { isQuoted, program: 'none' }],
+        items: [{ variant, premium, netPremium: premium - credit, careCost }],
+      });
+    },
+  );
 
   test('share one credit between two plans, by their benchmark premiums', () => {
     const other = { needsCoverage: false, hasOtherPlan: true };
@@ -66,7 +69,7 @@ describe('two people of 40 with $45,000', () => {
     expect(findQuoteFaults(request)).toMatchObject([{ pointer }]);
   });
 
-  test('learn what separate policies would keep, and only if that is something', () => {
+  test('are told about separate policies only if those would keep cost-sharing reductions', () => {
     const ineligible = { isCreditEligible: false };
     expect(findNote(quoteWith(ineligible), 'separate-policies')).toContain('Silver 73');
     expect(findNote(quoteWith(ineligible, {}, { income: 60000 }), 'separate-policies')).toBeUndefined();
@@ -106,7 +109,7 @@ describe('two people of 40 with $45,000', () => {
     },
   );
 
-  test('leave out who needs no coverage also without a credit', () => {
+  test('pay nothing for the one who needs no coverage, even without a credit', () => {
     expect(quoteWith({ needsCoverage: false }, {}, { income: undefined }).items[0].premium).toBe(520);
     const dental = [makePlan('teeth', 20, { metalLevel: 'Low' })];
     const people = [40, { age: 40, needsCoverage: false }];
@@ -157,7 +160,7 @@ describe('public programs', () => {
     ['DC', 2026, 30000, [30], ['state-program']],
     ['NY', 2025, 36000, [30], ['state-program']],
     ['NY', 2027, 36000, [30], ['none']],
-  ])('in %s in %d with $%d at %j', (state, planYear, income, people, programs) => {
+  ])('are assigned in %s in %d with $%d to the people %j', (state, planYear, income, people, programs) => {
     expect(ask(plans, { income, people }, { state, planYear }).people.map(({ program }) => program)).toEqual(
       programs,
     );

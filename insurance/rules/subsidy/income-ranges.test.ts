@@ -3,7 +3,7 @@ import { county, makeMarket, makePlan } from '../market.fixture.ts';
 import { listIncomeRanges, toAssess } from './income-ranges.ts';
 import { law } from './law.ts';
 
-test('finds a narrow range between two that are alike', () => {
+test('finds a narrow income range between two ranges with the same program', () => {
   // She keeps her plan only while she has a credit, and has Medicaid on both sides of that.
   const states = { ...law[2027].states, basicHealth: { DC: [{ limit: 390 }] } };
   const request = { people: [{ age: 30, isPregnant: true }], currentPlan: 'example.com:A:2026' };

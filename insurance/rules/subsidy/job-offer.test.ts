@@ -18,13 +18,16 @@ test.each([
   [undefined, 400, [true, true], 0, 'affordable-offer minimum-value'],
   [600, undefined, [false, false], 885, 'unaffordable-offer'],
   [0, 0, [true, true], 0, 'affordable-offer minimum-value'],
-])('an offer of %p for one and %p for both', (employeePremium, familyPremium, offers, credit, codes) => {
-  const quote = quoteWith({ employeePremium, familyPremium });
-  const notes = quote.assumptions.filter(({ code }) => /offer|minimum-value/.test(code));
-  expect([listOffers(quote), quote.subsidy.credit]).toEqual([offers, credit]);
-  expect(notes.map(({ code }) => code).join(' ')).toBe(codes);
-  expect(notes[0].values.limit).toBe(493.96);
-});
+])(
+  "judges whether a job's offer of %p for the employee and %p for the couple is affordable",
+  (employeePremium, familyPremium, offers, credit, codes) => {
+    const quote = quoteWith({ employeePremium, familyPremium });
+    const notes = quote.assumptions.filter(({ code }) => /offer|minimum-value/.test(code));
+    expect([listOffers(quote), quote.subsidy.credit]).toEqual([offers, credit]);
+    expect(notes.map(({ code }) => code).join(' ')).toBe(codes);
+    expect(notes[0].values.limit).toBe(493.96);
+  },
+);
 
 test("the spouse of someone who takes the job's plan is judged by the family's price", () => {
   const people = [40, { age: 40, needsCoverage: false }];
@@ -84,6 +87,6 @@ test.each([
   [{ jobOffer: { employee: 0, employeePremium: 200, familyPremium: 199 } }, '/jobOffer/familyPremium'],
   [{ jobOffer: { employee: 0 }, credit: 300 }, '/income'],
   [{ monthlyIncome: 0 }, '/income'],
-])('%j is refused', (request, pointer) => {
+])('the quote request %j is refused at the invalid property', (request, pointer) => {
   expect(findQuoteFaults({ people: [{ age: 40 }], ...request })).toMatchObject([{ pointer }]);
 });

@@ -49,7 +49,7 @@ test.each([
   ['siblings', 'SC', [24, 12], []],
   ['a sibling who is a dependent', 'SC', [24, as('dependent', 12)], [0]],
   ['a spouse of 18', 'GA', [34, as('spouse', 18)], []],
-])('who is a parent: %s', (_, state, people, parents) => {
+])('decides who counts as a parent for Medicaid: %s', (_, state, people, parents) => {
   expect(guess(state, people, 0).flatMap((program, at) => (program === 'medicaid' ? [at] : []))).toEqual(
     parents,
   );

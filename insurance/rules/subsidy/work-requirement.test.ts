@@ -18,7 +18,7 @@ test.each([
   ['AZ', '2027-01-01', { people: [{ age: 65 }] }, false],
   // A parent's Medicaid is not the expansion.
   ['TX', '2027-01-01', { people: [adult, { age: 14 }] }, false],
-])('in %s on %s, for %j: %p', (state, today, given, expected) => {
+])("in %s on %s, the household %j faces Medicaid's work requirement: %p", (state, today, given, expected) => {
   const request = { people: [adult], income: 0, ...given };
   expect(facesWorkRequirement(request, ask([], request, { state }), today)).toBe(expected);
 });

@@ -19,7 +19,7 @@ test.each<[string, Written[], Written[]]>([
   ['was lost in a restore', [], []],
   ['was lost before an edit', [write(4, 2, 'later')], []],
   ['was lost and recovered', [{ ...undo, revision: 4, copyOf: 3 }], [undo]],
-])('follows the links to see that an undo %s', async (_, later, undos) => {
+])('the links between revisions show that an undo %s', async (_, later, undos) => {
   const send = async (_: string, path: string) =>
     path.startsWith('/v1/plans/')
       ? Response.json({}, { headers: { etag: `"${(later[0] ?? change).revision}"` } })
@@ -27,7 +27,7 @@ test.each<[string, Written[], Written[]]>([
   expect((await readTrails(send, [change]))[0]?.undos).toEqual(undos);
 });
 
-test('an undo stands after a change that was lost while the clock was ahead, and then recovered', async () => {
+test('an undo stays in effect if its change was lost while the clock was ahead, and then recovered', async () => {
   const ahead = write(900, 1, 'wrong');
   const [copy, undone, edit] = [{ ...ahead, revision: 2, copyOf: 900 }, undo, write(4, 3, 'later')];
   const send = async (_: string, path: string) =>

@@ -14,7 +14,7 @@ function summarize(headers: object) {
   return toLetters(names, 'search', { content, properties }, 9_000).map(({ summary }) => summary);
 }
 
-test('each change of a message becomes a letter of its own, always with the same id', () => {
+test('each change of a message becomes a dead letter of its own, always with the same id', () => {
   const letters = summarize({});
   expect(letters).toMatchObject([
     { plan: 'p', revision: '1' },
@@ -34,7 +34,7 @@ test.each([
   ['search.bulk', 'rejected', { attempts: 3, reason: 'Rejected by a consumer.' }],
   // The end of a delay is no failure.
   ['search.retry.100', 'expired', noted],
-])('a letter counts the attempts of a message that has left %s as %s', (queue, reason, expected) => {
+])('a dead letter counts the attempts of a message that has left %s as %s', (queue, reason, expected) => {
   const death = { queue: names.queue(queue), reason, time: { value: 5 } };
   expect(summarize({ [retryInfoHeader]: noted, 'x-death': [death] })[0]).toMatchObject(expected);
 });

@@ -29,7 +29,7 @@ test.each([
   ['9 plans of 1 MB', 1_000_000, 9, 22_000, 'bulk'],
   ['1,001 tiny plans', 1, 1_001, 22_000, 'bulk'],
 ])(
-  "only a small backlog passes another organization's large one: %s, case %#",
+  "only a small backlog overtakes another organization's large one: %s, case %#",
   (_, size, pending, ofOthers, lane) => {
     expect(group([size], pending, ofOthers)).toEqual([[lane, [size]]]);
   },

@@ -54,7 +54,7 @@ test('an ordinary search is neither slow nor kept out of the cache', () => {
   expect(measureSearch({ query: wildcard }, 1)).toMatchObject({ isSlow: true, isCacheable: false });
 });
 
-test('a list by a long name is ordinary, too', () => {
+test('a list filtered by a long plan name is neither slow nor kept out of the cache', () => {
   const filter = planClauses({ org: 'example.com', q: 'blue advantage silver hmo 205 tx' });
   const cost = measureSearch({ size: 101, query: { bool: { filter } } }, 1);
   expect(cost).toMatchObject({ isSlow: false, isCacheable: true });
@@ -66,7 +66,7 @@ test('a sort by the amounts of children is not slow, but its patterns count', ()
   expect(measureSearch(toSort(wildcard), 3).isSlow).toBe(true);
 });
 
-test('a skipped hit has one of the two names, as often as the sort repeats it', () => {
+test('the memory estimate of skipped hits counts name or planName once, but a repeated sort field twice', () => {
   const measure = (...sort) => measureSearch({ from: 9_900, size: 0, sort }, 1).neededBytes;
   const withOneName = measure('name.keyword', 'copay');
   expect(measure('name.keyword', 'planName.keyword')).toBe(withOneName);

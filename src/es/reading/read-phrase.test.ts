@@ -135,7 +135,7 @@ test.each<[string, object]>([
   ['$1,000-$3,000', deductible(1000, 3000)],
   ['deductible 1500 max', { deductibleMax: 1500 }],
   ['&', { q: '&' }],
-])('"%s" is read as %j', (text, conditions) => {
+])('the search phrase "%s" is parsed into %j', (text, conditions) => {
   expect(read(text).conditions).toEqual(conditions);
 });
 
@@ -157,11 +157,14 @@ test.each(
     ['not expanded bronze', 'not expanded bronze', { metalLevel: ['Bronze', 'Expanded Bronze'] }],
     ['not in utah', 'not in utah', { state: Object.keys(states) }],
   ].map(([text, words, otherValues]) => ({ text, words, otherValues })),
-)('$text finds nothing, and names $words', ({ text, words, otherValues }) => {
-  const { findsNothing, filters } = read(text, otherValues);
-  expect(findsNothing).toBe(true);
-  expect(filters.map(({ label }) => label)).toContain(`Not understood: “${words}”`);
-});
+)(
+  'the search phrase $text finds nothing, and reports $words as not understood',
+  ({ text, words, otherValues }) => {
+    const { findsNothing, filters } = read(text, otherValues);
+    expect(findsNothing).toBe(true);
+    expect(filters.map(({ label }) => label)).toContain(`Not understood: “${words}”`);
+  },
+);
 
 test.each([
   'no bronze, hmo, or epo',
@@ -207,7 +210,7 @@ test('a pattern that could take more than linear time is refused', () => {
   expect(() => matchRuns(['a'], '(?:a+)+b')).toThrow('without a bound');
 });
 
-test('a reading accounts for every word, and says how to remove each filter', () => {
+test('a parsed phrase accounts for every word, and says how to remove each filter', () => {
   expect(read('cheap saver with a deductible under $2,000 in Utah')).toEqual({
     conditions: { q: 'saver', deductibleMax: 2000, state: ['UT'] },
     filters: [

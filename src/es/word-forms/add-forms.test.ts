@@ -28,7 +28,7 @@ test.each([
   { match: { words: 'blue cross' } },
   { multi_match: { query: 'Blue Cross', fields: ['issuer', 'actorName'] } },
   { multi_match: { query: 'crutch', fields: ['name'], fuzziness: 1 } },
-])('%j stays as it is', (query) => {
+])('no word forms are added to the query %j', (query) => {
   expect(addWordForms({ query })).toEqual({ query });
 });
 

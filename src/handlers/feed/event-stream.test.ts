@@ -38,6 +38,6 @@ test.each([
   expect(text.split('\n\n').at(-2)).toMatch(new RegExp(`^event: ${reason}\ndata: .*"since":"${since}"`));
 });
 
-test('a page of large changes has fewer than its limit', async () => {
+test('a page of large changes has fewer items than its limit', async () => {
   expect(await readItems(feed, caller, 0, 100)).toMatchObject({ items: { length: 3 }, position: 3 });
 });

@@ -10,7 +10,7 @@ test.each([
   [{ objectType: 'membercostshare' }, `{"planCostShares":{…}} or ${inService('planserviceCostShares')}`],
   [{ objectId: 'shares', objectType: 'membercostshare' }, '{"planCostShares":{…}}'],
   [{ code: 'massage', copay: 5 }, '{"benefits":[{…}]}'],
-])('the patch %j belongs in %s', (patch, outline) => {
+])('a child that is sent alone as the patch %j gets the advice to wrap it in %s', (patch, outline) => {
   expect(adviseOnBareChild(patch, plan)).toEndWith(`application/json: ${outline}.`);
 });
 
@@ -20,6 +20,6 @@ test.each([
   { objectId: 'oak', objectType: 'service' },
   { planName: 'Oak', copay: 5 },
   { objectType: null },
-])('the patch %j is not taken for a child', (patch) => {
+])('the patch %j is not mistaken for a child object without its plan', (patch) => {
   expect(adviseOnBareChild(patch, plan)).toBeUndefined();
 });

@@ -12,7 +12,7 @@ test.each([
   { query: { multi_match: { query: 'a', fields: ['name'], type: 'bool_prefix' } } },
   { query: { range: { validTo: { gte: 'now/d' } } } },
   { aggs: { 'by state': { terms: { field: 'state' } } } },
-])('the refusal of %j names the other route once', (body) => {
+])('the refusal of %j names /v1/elastic/plans/_search once', (body) => {
   expect(refuse(body).split('POST /v1/elastic/plans/_search')).toHaveLength(2);
 });
 
@@ -21,6 +21,6 @@ test.each([
   { size: 10_001 },
   { query: { regexp: { state: 'T.' } } },
   { query: { term: { stat: 'TX' } } },
-])('the refusal of %j does not name the other route, which refuses it, too', (body) => {
+])('the refusal of %j does not name /v1/elastic, which refuses it, too', (body) => {
   expect(refuse(body)).not.toContain('/v1/elastic');
 });

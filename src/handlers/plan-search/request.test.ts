@@ -115,7 +115,7 @@ test.each([
   [{ sort: 'planYear', search_after: [2026.5] }, '/search_after/0', 'planYear'],
   [{ sort: 'planYear', search_after: [2026], from: 1 }, '/from', 'must be 0'],
   [{ highlight: { fields: { planName: {} }, fragment_size: 1 } }, '/highlight/fragment_size', '10'],
-])('%j is refused at %s, with "%s"', (body, pointer, remedy) => {
+])('the plan search %j is refused at %s, with the remedy "%s"', (body, pointer, remedy) => {
   expect(compile(body).faults).toEqual([{ pointer, detail: expect.stringContaining(remedy) }]);
 });
 
@@ -191,7 +191,7 @@ test('a query string takes *:* for all plans, and does not misread a Unicode esc
   expect(read('state:\\u0054X').faults[0].detail).toContain('Unicode escape');
 });
 
-test('ticks become one terms, unless they score or must be counted', () => {
+test('alternative term filters merge into one terms query, unless they score or several must match', () => {
   const should = [texas, { term: { state: { value: 'OH' } } }];
   const isMerged = (body) => JSON.stringify(compile(body).search).includes('{"terms":{"state":["TX","OH"]}}');
   expect(isMerged({ post_filter: { bool: { should } } })).toBe(true);
@@ -283,7 +283,7 @@ test.each([
     expect(compile(body).advice).toEqual([expect.stringContaining(`/_source names ${path}, which no plan`)]);
 });
 
-test('what a plan can have gets no warning in _source, even if it is not indexed', () => {
+test('a valid path of a plan gets no warning in _source, even if it is not indexed', () => {
   const excludes = [
     '*',
     'plan*',

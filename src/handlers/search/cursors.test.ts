@@ -16,7 +16,7 @@ function setUp() {
   return { cursors, closed, open };
 }
 
-test('a finished search stays for a minute without counting, and an unfinished one for five', () => {
+test("a finished search's cursor stays for a minute outside the limit, and an unfinished one for five", () => {
   const { cursors, closed, open } = setUp();
   const [finished, unfinished] = [open('a'), open('a')];
   cursors.finish(finished);
@@ -69,7 +69,7 @@ test('an exhausted scroll keeps its whole lifetime while no search needs its slo
   expect({ closed, size: cursors.size }).toEqual({ closed: [scroll], size: 0 });
 });
 
-test('an exhausted scroll gives way to a new search, but only after the finished ones', () => {
+test('an exhausted scroll gives up its slot to a new search, but only after the finished ones', () => {
   const { cursors, closed, open } = setUp();
   const [exhausted, finished] = [open('a'), open('a')];
   for (const slotId of [exhausted, finished]) cursors.exhaust(slotId);

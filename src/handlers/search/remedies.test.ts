@@ -47,7 +47,7 @@ test.each([
   ],
   [{ match: { state: 'TX' } }, 'put this clause in query'],
   [{ size: 101 }, 'paged and cursor'],
-])('%j is refused with the remedy %s', (search, remedy) => {
+])('the search %j is refused with the remedy %s', (search, remedy) => {
   const [{ detail }] = refuse(search);
   expect(detail).toContain(remedy);
   expect(detail.length).toBeLessThan(250);

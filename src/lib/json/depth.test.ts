@@ -13,7 +13,7 @@ function countMembers(value: unknown): number {
   return Object.values(value).reduce((sum, inner) => sum + countMembers(inner), own);
 }
 
-test('measures any JSON text without parsing it', () => {
+test('measures the depth and counts the members of any JSON text without parsing it', () => {
   const tricky = fc.string({
     unit: fc.constantFrom('[', '{', ']', '}', ':', '"', '\\', 'é', '\u{1f600}', '\n'),
   });

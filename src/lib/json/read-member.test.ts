@@ -6,6 +6,6 @@ test.each([
   [{ a: 1, state: 'TX', z: [{ a: 1, state: 'OK' }] }, 'TX'],
   [{ a: { a: 1, state: 'OK' } }, undefined],
   [{ a: 1, z: ',"state":"OK"}' }, undefined],
-])('the state of %j is %p', (value, state) => {
+])('the top-level member "state" of %j is read as %p', (value, state) => {
   expect(readMember(JSON.stringify(value), 'state')).toBe(state);
 });

@@ -8,7 +8,7 @@ import { withLock } from './lock.ts';
 const folder = mkdtempSync(join(tmpdir(), 'planbase-lock-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('one at a time holds a lock, and the others can be interrupted', async () => {
+test('a lock has one holder at a time, and waiting for it can be interrupted', async () => {
   const path = join(folder, 'some.lock');
   const [isHeld, end] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const events: string[] = [];
@@ -56,7 +56,7 @@ test('processes that take turns at a counter lose no count', async () => {
   expect(await counter.text()).toBe('400');
 });
 
-test('a file that its holder removed after it was opened is not taken for the lock', async () => {
+test('a lock file that is removed just after it was opened is created again', async () => {
   const path = join(folder, 'removed.lock');
   const { fileControl } = Database.prototype;
   using spy = spyOn(Database.prototype, 'fileControl');

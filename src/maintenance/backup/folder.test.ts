@@ -56,7 +56,7 @@ test('an interrupted backup leaves the former one, and the next one removes the 
   expect(readdirSync(folder).sort()).toEqual(['manifest.json', 'notes.txt', 'store-4.jsonl.gz']);
 });
 
-test('damaged, shortened and missing files are named', async () => {
+test('damaged, shortened and missing files are reported', async () => {
   const manifest = await write(5, 'x'.repeat(100));
   const path = join(folder, 'store-5.jsonl.gz');
   appendFileSync(path, 'x');

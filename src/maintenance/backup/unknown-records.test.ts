@@ -59,7 +59,7 @@ test.each([
   ['/stars in the drug data TX:2026:11111 of o', drugs('TX:2026:11111', { ...lists, stars: 4 })],
   ['the drug data prices of o', drugs('prices', {})],
   ['/crosswalk/0/since in the market TX 2026 of o', market('crosswalk', [{ from: 'a', since: 1 }])],
-])('%s is unknown', async (unknown, record) => {
+])('%s is reported as unknown in a backup', async (unknown, record) => {
   expect(await check([plan(), record])).toStartWith(unknown);
 });
 

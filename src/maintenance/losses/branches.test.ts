@@ -32,7 +32,7 @@ test.each([
   ['1.1.0 has recovered an edit without links', [edit(2, 1, unlinked), edit(3, 1, unlinked)]],
   ['only a repair is gone', [repair(2, 1), edit(3, 1)]],
   ['the loss is accepted', [edit(2, 1), repair(3, 1, { statedByClient: { reason: toAcceptedReason(2) } })]],
-])('nothing is lost if %s', (_, writes) => {
+])('no write counts as lost if %s', (_, writes) => {
   expect(listLost(writes)).toEqual([]);
 });
 
@@ -54,6 +54,6 @@ test.each([
     [remove(2, 1), create(900, 0, { previous: 2 }), create(4, 0, { previous: 2 })],
     ['900 overtaken'],
   ],
-])('the links prove the loss of %s', (_, writes, lost) => {
+])('the links between revisions prove the loss of %s', (_, writes, lost) => {
   expect(listLost(writes)).toEqual(lost);
 });

@@ -37,7 +37,7 @@ const makePlan = (
   ...members,
 });
 
-test('keeps the changes of both sides, and theirs where both have changed a value', () => {
+test('a merge keeps the changes of both sides, and theirs where both have changed a value', () => {
   const base = makePlan({ a: { copay: 10 }, b: { copay: 20 }, c: { copay: 30 }, d: { copay: 5 } });
   const mine = makePlan({ a: { copay: 11 }, b: { coinsurance: 0.2 }, c: { copay: 30 }, e: { copay: 1 } });
   const theirs = makePlan(
@@ -68,7 +68,7 @@ test('keeps the changes of both sides, and theirs where both have changed a valu
   ]);
 });
 
-test('a side without changes takes those of the other', () => {
+test('a merge in which only one side has changed gives that side, without conflicts', () => {
   const [one, other] = [
     makePlan({ a: { copay: 10 }, b: {} }),
     makePlan({ a: { copay: 7 } }, { state: 'TX' }),

@@ -66,7 +66,7 @@ describe('the example of an optional parameter', () => {
   });
 });
 
-test('changes nothing else', () => {
+test('withEmptyOptions leaves examples outside of parameters unchanged', () => {
   const contract = { paths: {}, components: { schemas: { A: { properties: { in: { example: 1 } } } } } };
   expect(withEmptyOptions(contract)).toEqual(contract);
 });

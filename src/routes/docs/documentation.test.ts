@@ -98,7 +98,7 @@ test('redirects / to the page', async () => {
   expect((await send('/', {}, 'POST')).status).toBe(405);
 });
 
-test('ignores the query of a document', async () => {
+test('a documentation file is served regardless of its query string', async () => {
   expect((await send('/docs/oauth2-redirect.html?code=1&state=2')).status).toBe(200);
 });
 

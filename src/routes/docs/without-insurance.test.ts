@@ -6,16 +6,16 @@ import { withoutInsurance } from './without-insurance.ts';
 const shown = withoutInsurance(contract as never) as unknown as typeof contract;
 const findAll = (pattern: RegExp) => [...new Set(JSON.stringify(shown).match(pattern))].sort();
 
-test("shows exactly the store's operations", () => {
+test("the contract without insurance shows exactly the store's operations", () => {
   expect(findAll(/(?<="operationId":")\w+/g)).toEqual(Object.keys(handlers).sort());
 });
 
-test('offers no quote and no list by premium', () => {
+test('the contract without insurance offers no quote and no list by premium', () => {
   const { info, tags, components, paths } = shown;
   expect(JSON.stringify([info.description, tags, Object.keys(components.schemas)])).not.toMatch(/quote/i);
   expect(JSON.stringify(paths['/v1/plans'].get.parameters)).not.toMatch(/"(county|age|premium)"/);
 });
 
-test('keeps every schema that it refers to', () => {
+test('the contract without insurance keeps every schema that it refers to', () => {
   expect(shown.components.schemas).toContainKeys(findAll(/(?<=#\/components\/schemas\/)\w+/g) as never);
 });

@@ -14,7 +14,7 @@ function createCache(maxBytes = roomyBytes): Cache {
   return cache;
 }
 
-describe('the tail', () => {
+describe('the tail of the change stream', () => {
   test('adds new plans, replaces older revisions and removes deleted plans', () => {
     const cache = createCache();
     cache.apply(entry(11, 10, 'p'));
@@ -49,7 +49,7 @@ describe('the tail', () => {
   });
 });
 
-describe('an own commit', () => {
+describe('a commit by the same process', () => {
   test('causes misses until the tail or a read catches up', () => {
     const cache = createCache();
     cache.committed(cache.clears, 'p', 12);

@@ -49,7 +49,7 @@ test('an edited export overwrites no change that was made since', async () => {
   expect(await send(edited.slice(0, 1), 'replace')).toMatchObject([{ outcome: 'unchanged' }]);
 });
 
-test('a revision counts only where plans are replaced, and 0 only creates a plan', async () => {
+test("an import line's revision applies only when replacing, and revision 0 only creates a plan", async () => {
   const [created] = await send([planLine('known')], 'keep');
   const plan = JSON.parse(edit(planLine('known'), 'byMe'));
   const write = async (revision: unknown, existing: 'keep' | 'replace') =>
@@ -94,7 +94,7 @@ test.each([
   expect(answer?.problem?.errors).toContainEqual(expect.objectContaining({ pointer }));
 });
 
-test('a revision that only repeats a plan for the index is a repair', async () => {
+test('a revision that only repeats a plan for the index has the operation "repair"', async () => {
   const [{ objectId: plan = '', etag = '' } = {}] = await send([planLine('repaired')], 'keep');
   expect(await touch(redis.store, { plan, revision: etag.slice(1, -1) }, 0)).toBe(true);
   const { revision } = JSON.parse((await exportAll()).at(-1) ?? '');

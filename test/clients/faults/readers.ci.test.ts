@@ -86,7 +86,7 @@ test('publish writes the same data files, which are named by their contents', as
   expect(contents).toBeString();
 });
 
-test('export has the plans that change before their turn', async () => {
+test('export includes the new state of plans that change before they are read', async () => {
   const changed = [plans[0], plans.at(-1)].map((plan) => ({ ...plan, planName: 'Changed' }));
   // The rest is read after these writes, however much the connection buffers.
   shortenExport(site, async (lines) => {

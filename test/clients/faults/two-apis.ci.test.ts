@@ -55,14 +55,17 @@ async function loseEachInTurn(
   }
 }
 
-test.each(['finish', 'break'])('200 loops in a row get no 429 if they %s', async (ending) => {
-  const before = connections;
-  for (let loop = 0; loop < 200; loop++)
-    for await (const _ of proxied.hits({ ...onlyPlans, size: 2 }, { retries: 0 }))
-      if (ending === 'break') break;
-  // So each loop has begun at one process, and ended at the other.
-  expect(connections - before).toBe(400);
-});
+test.each(['finish', 'break'])(
+  'hits() releases its cursor, so 200 loops in a row get no 429 if they %s',
+  async (ending) => {
+    const before = connections;
+    for (let loop = 0; loop < 200; loop++)
+      for await (const _ of proxied.hits({ ...onlyPlans, size: 2 }, { retries: 0 }))
+        if (ending === 'break') break;
+    // So each loop has begun at one process, and ended at the other.
+    expect(connections - before).toBe(400);
+  },
+);
 
 test.each(seeds)('hits yields each plan once, whichever page is lost (seed %d)', async (seed) => {
   const lost = await loseEachInTurn(makeRandom(seed), async () => {
@@ -73,7 +76,7 @@ test.each(seeds)('hits yields each plan once, whichever page is lost (seed %d)',
 });
 
 test.each(seeds)(
-  'follow yields each change once across restarts, whichever is lost (seed %d)',
+  'follow yields each change once across restarts, whichever response or event is lost (seed %d)',
   async (seed) => {
     const rename = async () =>
       (await direct.plans.update(ids[0], (plan) => ({ ...plan, planName: unique() }))).revision;

@@ -4,7 +4,7 @@ import { groupReasons } from './reasons.ts';
 const changed = { text: 'kept, because someone else has changed it', remedy: 'overwrite' };
 const blank = { text: 'keeps what is not in the file: issuer', remedy: 'remove-missing' };
 
-test('each reason is given once, with its button, and blank cells come last', () => {
+test('each reason for holding back plans is shown once, with its button, and blank cells come last', () => {
   const plans = [[blank], [changed], [], [changed]].map((notes) => ({ notes, isHeld: true }));
   const groups = groupReasons(plans).map(({ button, reasons }) => ({
     rules: button?.rules,
@@ -17,7 +17,7 @@ test('each reason is given once, with its button, and blank cells come last', ()
   ]);
 });
 
-test('the button promises a merge only if all of its plans have a revision', () => {
+test('the overwrite button promises a merge only if all of its plans have a revision', () => {
   const findLabel = (...revisions: boolean[]) =>
     groupReasons(revisions.map((hasRevision) => ({ hasRevision, notes: [changed] })))[0].button.label;
   expect(findLabel(true, true)).toBe('Add my changes to theirs');

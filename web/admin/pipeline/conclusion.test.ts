@@ -48,7 +48,7 @@ const ranked: [string, Changes][] = [
   ['The processes have different settings.', { settings: { warnings: ['LEASE_MS differs.'] } }],
 ];
 
-test('concludes with the gravest trouble, and lists the others after it', () => {
+test('the pipeline page leads with the most serious problem, and lists the others after it', () => {
   for (const first of ranked.keys()) {
     const given = ranked.slice(first);
     const { title, troubles } = concludeWith(Object.assign({}, ...given.map(([, changes]) => changes)));
@@ -100,7 +100,7 @@ test.each<[string, Changes]>([
   ['The history has lost its older revisions', { historyLost: { foundAt: at(0), before: at(0) } }],
   ['The search index differs from Redis', { drift: { ...drift, plans: 1 } }],
   ['The Redis clock needs attention', { clock: { offsetSeconds: 9, warnings: ['Ahead.'] } }],
-])('says "%s", and nothing else', (words, changes) => {
+])('the pipeline page reports "%s" as its only problem', (words, changes) => {
   expect(concludeWith(changes).troubles.map(({ title }) => title.slice(0, words.length))).toEqual([words]);
 });
 
@@ -138,7 +138,7 @@ test.each([
   ['redis', 'Redis is unavailable, so writes are refused.'],
   ['api', 'The API is not answering.'],
   ['refused', 'The API refuses to report on the pipeline.'],
-] as const)('without figures, names the cause %s', (cause, title) => {
+] as const)('the pipeline page names the cause %s when it cannot get the status', (cause, title) => {
   expect(conclude({ cause, reason: 'Why.' })).toMatchObject({ title, troubles: [{ reason: 'Why.' }] });
 });
 

@@ -6,7 +6,7 @@ import { listRetries, listStages } from './stages.ts';
 const show = (pipeline: Pipeline | undefined) =>
   listStages(pipeline).map(({ value = 'unknown', unit }) => `${value} ${unit}`);
 
-test('gives each stage its figure', () => {
+test('the pipeline page shows a figure for each stage', () => {
   const broker = toBroker(-4, {
     search: 1,
     'search.bulk': 2,

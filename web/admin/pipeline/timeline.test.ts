@@ -32,7 +32,7 @@ test.each<[string, Indexing, string]>([
     'Start, +15 ms, –, Rejected, –',
   ],
   ['is searchable', toIndexing('searchable', {}), 'Unknown, Unknown, Unknown, Unknown, Unknown'],
-])('a write %s', (words, indexing, figures) => {
+])('the timeline says that a write %s', (words, indexing, figures) => {
   expect(describeWrite('It', indexing, at(8)).title).toBe(`It ${words}`);
   expect(
     listBars(indexing, at(8))

@@ -35,15 +35,18 @@ test.each([
     ['a', 'b', 'c', 'd'],
     ['p', 'b: Hit', '3 × rider'],
   ],
-])('a new type of child appears, and many without hits are folded: %j', (ids, lines) => {
-  expect(placeHits(tree, withRiders(...ids), new Map([['b', 'Hit']])).roots.flatMap(draw)).toEqual(lines);
-});
+])(
+  'the tree of hits shows a new type of child, and collapses many children without hits: %j',
+  (ids, lines) => {
+    expect(placeHits(tree, withRiders(...ids), new Map([['b', 'Hit']])).roots.flatMap(draw)).toEqual(lines);
+  },
+);
 
 test('names the hits that the plan has lost since it was indexed', () => {
   expect(placeHits(tree, withRiders('a'), new Map([['b', 'Hit']])).gone).toEqual(['b']);
 });
 
-test('groups hits by plan, and marks inner hits unless they are hits', () => {
+test('groups hits by plan, and marks inner hits unless they are also top-level hits', () => {
   const innerHits = { rider: { total: { value: 2, relation: 'eq' as const }, hits: [hit('a'), hit('b')] } };
   const plans = groupHits(answer({ hits: [hit('b'), hit('z', 'other'), { ...hit('p'), innerHits }] }));
   expect(plans.map(({ planId, marks }) => [planId, Object.fromEntries(marks)])).toEqual([
@@ -57,7 +60,7 @@ test.each([
   [2, 2, 'eq', '2 hits in 1 plan'],
   [2, 4_200, 'eq', '2 of 4,200 hits, in 1 plan'],
   [0, 10_000, 'gte', '0 of at least 10,000 hits'],
-] as const)('%d of %d (%s) is "%s"', (shown, value, relation, text) => {
+] as const)('%d shown hits of a total of %d (%s) are described as "%s"', (shown, value, relation, text) => {
   expect(countHits(answer({ hits: [hit('a'), hit('b')].slice(0, shown), total: { value, relation } }))).toBe(
     text,
   );

@@ -14,7 +14,7 @@ test.each([
   ['GET v1/elastic/plans/_search?size=3|', 'POST /v1/elastic/plans/_search\n{"size":3}'],
   ['GET _search\n{|\n"size":1}\nGET _search\n{"size":2}', '{\n"size":1}'],
   ['GET _search\n{"size":\n|GET _search\n{"size":2}', '{"size":2}'],
-])('%j sends %j', (text, body) => {
+])("the query editor's text %j sends the body %j", (text, body) => {
   expect(read(text)).toBe(body);
 });
 
@@ -23,6 +23,6 @@ test.each([
   ['POST /v1/elastic/plans/_count|', 'is not a search'],
   ['GET _search?q=gold|', 'write the search in the body.'],
   ['GET _search\n{"size":|', 'line 1 is not JSON'],
-])('%j is refused', (text, reason) => {
+])('the query editor refuses the text %j', (text, reason) => {
   expect(() => read(text)).toThrow(reason);
 });

@@ -24,7 +24,7 @@ test.each([
   ['2027-01-01T10:42', '10:42 AM'],
   ['2026-12-31T23:59', 'Yesterday'],
   ['2026-12-14T08:00', 'Dec 14, 2026'],
-])('on January 1, 2027, %s is "%s"', (time, text) => {
+])('on January 1, 2027, the time %s is shown as "%s"', (time, text) => {
   expect(toShortTime(new Date(time), new Date('2027-01-01T11:00')).replace(/\s/g, ' ')).toBe(text);
 });
 

@@ -25,6 +25,6 @@ test.each([
   ['1/31/2027', 'date', '2027-01-31'],
   ['2027', 'date', undefined],
   ['2027-01-31T09:30:00Z', 'date', undefined],
-])('the bound %s of a %s is %p', (text, type, bound) => {
+])('the typed bound %s of a %s field is read as %p', (text, type, bound) => {
   expect(readBound(text, type)).toBe(bound);
 });

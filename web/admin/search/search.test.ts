@@ -7,7 +7,7 @@ test.each([
   [' 98101tx001000300 ', { q: '98101tx0010003', planYear: [] }],
   ['example.com:98101TX0010003-04:2027', { q: '98101TX0010003', planYear: [2027] }],
   ['GOLD-02', { q: 'GOLD-02', planYear: [] }],
-])('the text "%s" asks for %j', (q, expected) => {
+])('the search text "%s" becomes the list parameters %j', (q, expected) => {
   expect(readSearch(toQuery({ q }))).toMatchObject({ ...expected, variant: 'standard' });
 });
 
@@ -21,7 +21,7 @@ test.each([
   ['service=x-ray', 'serviceCopay'],
   ['sort=serviceCopay', 'planName'],
   ['sort=yearlyCost', 'planName'],
-])('"%s" sorts by %s', (link, sort) => {
+])('the link "%s" sorts plans by %s', (link, sort) => {
   expect<string>(readSort(parseQuery(link))).toBe(sort);
 });
 

@@ -20,6 +20,6 @@ test.each([
   ['48201', 'MD has no county “48201”'],
   ['Kent: north', 'only ZIP codes'],
   [' , ', 'at least one'],
-])('"%s" is refused: %s', (text, error) => {
+])('the list of counties "%s" is refused: %s', (text, error) => {
   expect(() => readCountyList(text, 'MD')).toThrow(error);
 });

@@ -27,7 +27,7 @@ test.each([
   ['List', '[null]'],
   ['List', '[""]'],
   ['Text', ''],
-])('the %s "%s" is refused', (type, text) => {
+])('a custom field of the type %s refuses the value "%s"', (type, text) => {
   expect(addCustomField(emptyDraft, first, { name: 'a', type, text })).toStartWith('Enter');
 });
 

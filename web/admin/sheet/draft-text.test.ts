@@ -5,7 +5,7 @@ import { addArea } from './new-area.ts';
 import { addService } from './new-service.ts';
 import { apply, findCell, silver, type } from './sheet.fixture.ts';
 
-test('every kind of edit and a typo come back from a text', () => {
+test('a serialized draft restores every kind of edit, and invalid input', () => {
   const area = findCell(silver, 'Rating area 1');
   let draft = type(silver, {
     'Out-of-pocket maximum': '',

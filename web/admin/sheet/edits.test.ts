@@ -15,7 +15,7 @@ const listTitles = (plans) =>
   listColumns(plans).map(({ title, objectIds }) => `${title}: ${listVariants(objectIds)}`);
 const findBenefit = (plan, code) => plan.benefits.find((each) => each.code === code);
 
-test('variants 00, 01 and 03 share a column unless they differ, and 02 has none unless it charges', () => {
+test('variants 00, 01 and 03 share a column unless they differ, and 02 has none unless it has cost sharing', () => {
   expect(listTitles(silver)).toEqual([
     'Silver: 00, 01, and 03',
     'Silver 73: 04',
@@ -53,11 +53,11 @@ test.each([
   ['Rating area 1', '-100%'],
   ['Rating area 1', '0'],
   ['SBC link', 'sbc.pdf'],
-])('%s refuses "%s"', (name, text) => {
+])('the cell %s refuses the input "%s"', (name, text) => {
   expect(type(silver, { [name]: text })).toMatchObject({ edits: [], typos: [{ text }] });
 });
 
-test('the stored value is no edit, and an emptied maximum is absent, not 0', () => {
+test('typing the stored value is not an edit, and an emptied maximum is absent, not 0', () => {
   expect(type(silver, { 'Specialist visit': '80.00' }, type(silver, { 'Specialist visit': '8x' }))).toEqual(
     emptyDraft,
   );
@@ -142,7 +142,7 @@ test('all findings about one typo are one item', () => {
   ]);
 });
 
-test('each remedy for a finding ends it', () => {
+test('each remedy that the sheet offers resolves its finding', () => {
   const draft = type(silver, { 'Specialist visit': '70' });
   const { findings, cells } = evaluate(layOut(silver), draft);
   const isRise = ({ code }) => code === 'cost-rises';
@@ -183,7 +183,7 @@ test.each([
   ['$500 per day', '40%', '40% coinsurance'],
   ['50% after deductible', '40% no deductible', '40% coinsurance'],
   ['50% after deductible', 'No charge', 'No charge'],
-])('over "%s", typing "%s" gives "%s"', (stored, typed, price) => {
+])('in a cell with the price "%s", typing "%s" gives "%s"', (stored, typed, price) => {
   const [plan] = edit(edit(silver, { 'Specialist visit': stored }), { 'Specialist visit': typed });
   expect(findBenefit(plan, 'specialist').text).toBe(price);
 });

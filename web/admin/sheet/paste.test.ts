@@ -19,6 +19,6 @@ test('pasting is typing into each cell, typos included', () => {
   );
 });
 
-test.each(['1\n2\n3', '1\t2'])('%j does not fit, and changes nothing', (text) => {
+test.each(['1\n2\n3', '1\t2'])('pasting the range %j, which does not fit, changes nothing', (text) => {
   expect(paste(text)).toStartWith('Nothing was pasted');
 });

@@ -13,7 +13,7 @@ const age = (years) => `Rating area 1 / Age ${years}`;
 const read = (plans, ...ages) => ages.map((years) => findRate(plans[1].premiums[0], years));
 const withRates = (rates) => silver.map((plan) => ({ ...plan, premiums: [{ ratingArea: 1, ...rates }] }));
 
-test.each(['777', ''])('"%s" changes no other rate, and can be put back', (text) => {
+test.each(['777', ''])('typing "%s" into a rate changes no other rate, and can be reverted', (text) => {
   const plans = [silver[1]];
   for (const slot of rateSlots) {
     const name = `Rating area 1 / ${slot.name}`;

@@ -23,7 +23,7 @@ test('a save is a change set with each variant once, or a single write', () => {
   expect(listRevisions(saves)).toEqual([[5], [3], [2], [1, 4]]);
 });
 
-test('a save is whole once the revisions before it are read', () => {
+test('a save in the history counts as fully loaded once the revisions before it are read', () => {
   expect(hasWhole(group(['a'], ['a', 'x'], ['b', 'x']), 1)).toBe(false);
   expect(hasWhole(group(['b'], ['a'], ['a', 'x'], ['b', 'x']), 1)).toBe(true);
 });
@@ -37,11 +37,11 @@ test.each([
   [{ 'Specialist visit': '70' }, ['Specialist visit: $80 → $70 × 3']],
   [{ 'Rating area 1': '-5%', 'Rating area 2': '-5%' }, ['Rates: −5% × 7']],
   [{ 'Rating area 2': '410' }, ['Rating area 2 (+2.5%): $400.00 → $410.00 × 7']],
-])('%j is told once, without derived values', (texts, lines) => {
+])('the history describes the edit %j once, without derived values', (texts, lines) => {
   expect(describe(edit(silver, texts))).toEqual(lines);
 });
 
-test('changes that the sheet cannot make are told, too', () => {
+test('the history also describes changes that the sheet cannot make', () => {
   const after = structuredClone(silver);
   after[0].premiums[0].prices[64] = 120;
   after[0].birthCost = 5;

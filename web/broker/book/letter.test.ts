@@ -71,13 +71,16 @@ test.each([
   ],
   ['noPlan', ['B1', 'A1'], /^You can be covered for \$500 a month\./, /before any tax credit/],
   ['unknownCredit', ['A1', 'B1'], /^Check your renewal notice\.(?!.*\$500)/, /shown at full price/],
-])('the letter for the case %s', (name, plans, opening, cautions) => {
-  expect(cases[name]()).toMatchObject({
-    plans,
-    opening: expect.stringMatching(opening),
-    cautions: expect.stringMatching(cautions),
-  });
-});
+])(
+  "a client's letter has the right plans, opening, and cautions in the case %s",
+  (name, plans, opening, cautions) => {
+    expect(cases[name]()).toMatchObject({
+      plans,
+      opening: expect.stringMatching(opening),
+      cautions: expect.stringMatching(cautions),
+    });
+  },
+);
 
 test.each(Object.keys(cases))('the case %s has the same amounts in Spanish', (name) => {
   const listAmounts = (letter) => JSON.stringify(letter).match(/\$[\d,]*\d/g);
@@ -93,11 +96,11 @@ test.each([
   ['2026-12-31', [cheap], /0100 by December 31\. .* start on January 1\./],
   ['2027-01-01', [cheap], /0100 by January 15\. .* February 1\. Your plan ended/],
   ['2027-01-16', [own, cheap], /0100\. Enrolling now takes a life event/],
-])('the next step on %s', (today, plans, step) => {
+])("a client's letter gives the next step that is possible on %s", (today, plans, step) => {
   expect(write(plans, {}, { today }).step).toMatch(step);
 });
 
-test('the small print has the credit and what it and today’s premium assume', () => {
+test("a letter's small print states the tax credit, and the assumptions behind it and today’s premium", () => {
   expect(write([own, cheap], { income: 30_000 }).smallPrint).toMatch(
     /tax credit of up to \$\d+ .* a year younger.* immigration status.* not an offer/,
   );

@@ -59,7 +59,7 @@ test.each([
   ['a new name', row('Pat Ruiz', '3/4/1970', '(713) 555-0100'), true],
   ['a child of the same name and phone', row('Pat Peña', '3/4/1999', '7135550100'), false],
   ['a spouse with the same phone', row('Jo Peña', '7/8/1971', '7135550100'), false],
-])('whether %s is the same client', async (_, other, isSame) => {
+])('an import decides whether a row is a known client, given %s', async (_, other, isSame) => {
   expect((await importRows(worked, [other])).added.length === 0).toBe(isSame);
 });
 
@@ -135,7 +135,7 @@ test.each([
   expect(addList(withNotes(own), withNotes(copy)).clients[0].notes).toBe(both);
 });
 
-test('the remarks of the latest export stay, whichever list has it', async () => {
+test('merging two client lists keeps the remarks of the later export, in either direction', async () => {
   const { list: newer } = await importRows(
     first,
     [`${pat},Active`, `${sam},Terminated`],

@@ -6,9 +6,12 @@ import { maxCopyBytes, parseList, readCopy, writeList } from './list.ts';
 const { list } = await importRows(empty, [`Pat Peña,3/4/1970,713-555-0100,77004,38000,${plan}`]);
 const copy = writeList(list);
 
-test.each(['', '\uFEFF'])('a copy is read whole (%#)', async (mark) => {
-  expect(await readCopy(new Blob([mark, copy]), now)).toEqual(list);
-});
+test.each(['', '\uFEFF'])(
+  'a saved copy of the client list is read whole, with or without a byte order mark (case %#)',
+  async (mark) => {
+    expect(await readCopy(new Blob([mark, copy]), now)).toEqual(list);
+  },
+);
 
 test.each([
   ['Client,Age', 'damaged'],

@@ -87,7 +87,7 @@ describe('a newer export', () => {
     expect(read(correct(list))).toMatchObject({ household: { income: 45_000 }, remarks: [] });
   });
 
-  test('takes over again once it has agreed with the broker', async () => {
+  test("updates a value again once an export has agreed with the broker's edit", async () => {
     const agreed = await update(save(first, { income: '45000' }), { Income: '45000' });
     expect(read(await update(agreed, { Income: '70000' }))).toMatchObject({
       household: { income: 70_000 },
@@ -190,7 +190,7 @@ describe('a copy', () => {
     expect(importCopy(list, copy)).toMatchObject({ added: [], changed: [], conflicts: [] });
   });
 
-  test('and the list both get the later export, under the other’s changes', async () => {
+  test("merges with the list in either direction, keeping the later export and the broker's edits", async () => {
     const newer = await update(first, { Income: '58000' });
     for (const list of [addList(saved, newer), addList(newer, saved)])
       expect([read(list).household.income, listDrugs(list)]).toEqual([58_000, [['11'], []]]);

@@ -57,7 +57,7 @@ test('a client keeps their ID when their tab’s list joins another, and while i
   expect([listIds(other), new Set(ids).size]).toEqual([ids, 2]);
 });
 
-test('a full storage is said, and the change is stored once there is room', () => {
+test('full browser storage is reported, and the change is stored once there is room', () => {
   const site = makeStorage();
   const store = openTab(site);
   store.change(add('Al'), true);
@@ -70,7 +70,7 @@ test('a full storage is said, and the change is stored once there is room', () =
   expect([names(openTab(site)), store.read().fault]).toEqual([['Al', 'Cy', 'Bo', 'Di'], undefined]);
 });
 
-test('a denied storage is said, and the list works in memory', () => {
+test('blocked browser storage is reported, and the client list works in memory', () => {
   const store = createStore('list', () => {
     throw new DOMException('denied', 'SecurityError');
   });
@@ -83,15 +83,18 @@ test('a denied storage is said, and the list works in memory', () => {
   expect(names(store)).toEqual(['Al']);
 });
 
-test.each(['{', '{"format":"planbase-clients","version":4}'])('%s is never overwritten', (list) => {
-  const site = makeStorage({ list });
-  const store = openTab(site);
-  expect([store.change(add('Al')), store.change(add('Bo'), true)]).toEqual([false, false]);
-  expect([site.items.get('list'), store.read().fault]).toEqual([
-    list,
-    expect.stringContaining('cannot be opened'),
-  ]);
-});
+test.each(['{', '{"format":"planbase-clients","version":4}'])(
+  'the unreadable client list %s is never overwritten',
+  (list) => {
+    const site = makeStorage({ list });
+    const store = openTab(site);
+    expect([store.change(add('Al')), store.change(add('Bo'), true)]).toEqual([false, false]);
+    expect([site.items.get('list'), store.read().fault]).toEqual([
+      list,
+      expect.stringContaining('cannot be opened'),
+    ]);
+  },
+);
 
 test('the clients of release 06dd27fa move whole and once, and stay where they are until that has worked', () => {
   const site = makeStorage({ 'planbase-clients': JSON.stringify(released) });

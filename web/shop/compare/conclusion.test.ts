@@ -24,11 +24,11 @@ test.each([
     [bronze, make('Twin', 1_452, 8_250), make('Last year', 900, 1_000, {})],
     'These plans cost about the same. Counting care, expect about $1,450 a year, and $8,250 in the worst case.',
   ],
-])('the conclusion follows from the figures: %#', (plans, sentences) => {
+])('the conclusion of a plan comparison follows from its figures: case %#', (plans, sentences) => {
   const { title, text } = conclude(plans);
   expect(`${title} ${text}`).toBe(sentences);
 });
 
-test('one estimate is no comparison', () => {
+test('a comparison has no conclusion if only one plan has an estimate', () => {
   expect(conclude([bronze, make('Unrated')])).toBeUndefined();
 });

@@ -13,4 +13,4 @@ test.each([
   ['24 HR metformin 500 MG Extended Release Oral Tablet', 'Metformin 500 mg 24-hour ER tablet'],
   ['TOPROL XL (Oral Pill) 50 mg', 'Toprol XL 50 mg'],
   ['diclofenac (Topical) 1% Gel', 'Diclofenac (topical) 1% gel'],
-])('%s is %s', (name, label) => expect(toLabelName(name)).toBe(label));
+])('the drug name %s is displayed as %s', (name, label) => expect(toLabelName(name)).toBe(label));

@@ -4,12 +4,12 @@ import { describeDrugList, listDrugTerms, summarizeDrugs } from './words.ts';
 const estimate = { service: 'preferred-brand-drugs', priceSource: 'typical-brand' };
 const drug = { rxcui: '1', person: 0, coverage: 'listed', estimatedCost: 1800, estimate };
 
-test('a month is an average over the months of coverage', () => {
+test('the monthly cost of drugs is an average over the months of coverage', () => {
   expect(summarizeDrugs([drug], {})).toBe('1 of 1 covered, about $150 a month');
   expect(summarizeDrugs([drug], { months: 6 })).toBe('1 of 1 covered, about $300 a month');
 });
 
-test('a costly first month is named', () => {
+test("a drug's summary mentions a costly first month", () => {
   const first = { ...drug, firstMonthCost: 948 };
   expect(summarizeDrugs([first], {})).toEndWith('a month, more at first');
   expect(listDrugTerms(first)).toContain('About $950 in the first month, because of the deductible');

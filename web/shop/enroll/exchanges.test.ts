@@ -12,7 +12,7 @@ test.each([
   ['CA', 2027, 'es', 'Covered California'],
   ['OR', 2026, 'en', 'HealthCare.gov'],
   ['OR', 2027, 'en', 'Explore Health'],
-])('%s enrolls for %d, in %s, at %s', (state, planYear, language, name) => {
+])('the exchange of %s for %d, in the language %s, is %s', (state, planYear, language, name) => {
   if (language === 'es') speak(spanish);
   expect(findExchange({ state, planYear }).name).toBe(name);
 });

@@ -21,7 +21,7 @@ test.each([
   expect(say([{ lowest: ['worstCaseNearLowestCost'], item }, cheapest])).toMatch(text);
 });
 
-test('a plan that wins both rules has its own amounts, which say if they lack the credit', () => {
+test('a single best plan is described by its own amounts, with a note if they lack the tax credit', () => {
   expect(say([cheapest])).toMatch(/a Bronze plan costs you the least. At \$0 a month.*\$1,620.*\$8,250/);
   expect(say([cheapest], true)).toContain('Before any tax credit');
 });

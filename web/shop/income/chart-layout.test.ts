@@ -42,7 +42,7 @@ test('labels stay inside the chart and apart, and the marked income always has o
   );
 });
 
-test('arrow keys reach every stop, among them the own income and both sides of each limit', () => {
+test('arrow keys reach every stop of the slider, including the entered income and both sides of each limit', () => {
   fc.assert(
     fc.property(cases, (given) => {
       const stops = findStops(given);

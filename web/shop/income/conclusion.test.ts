@@ -13,7 +13,7 @@ function say(request, plans = silver, options = {}) {
   return `${found.title} ${found.text}`;
 }
 
-test('below the floor, it gives the distance only if that is within reach', () => {
+test('below the lowest income for a credit, the headline gives the distance only if it is small', () => {
   expect(say({ income: 15_000 })).toBe(
     'You’re $960 below where help starts. At $15,960 a year, you’d get a tax credit of $637 a month. Below that, you pay full price.',
   );
@@ -25,14 +25,14 @@ test('below the floor, it gives the distance only if that is within reach', () =
   );
 });
 
-test('under the limit, it gives the sum to repay', () => {
+test('just under the income limit, the headline gives the credit that would have to be repaid', () => {
   expect(say({ income: 62_000, people: [55] })).toBe(
     'You’re $1,840 from losing your tax credit. Earn more than $63,840, and you’d pay back about $7,600 at tax time.',
   );
   expect(say({ income: 63_840, people: [55] })).toStartWith('You’re right at the limit');
 });
 
-test('a short year repays only its months', () => {
+test('the credit to repay counts only the months of coverage', () => {
   expect(say({ income: 62_000, people: [55], effectiveDate: '2027-07-01' })).toContain('about $3,800');
 });
 
@@ -48,13 +48,13 @@ test('a household with two plans repays the credit of both', () => {
   expect(ask(silver, { ...request, include: ['byIncome'] }).byIncome[0].repayment).toBe(12 * 1599);
 });
 
-test('just over the limit, it gives the credit at the limit', () => {
+test('just over the income limit, the headline gives the credit at the limit', () => {
   expect(say({ income: 65_000, people: [55] })).toStartWith(
     'You’re $1,160 over the limit for a tax credit. At $63,840 a year, you’d get a credit of $618 a month.',
   );
 });
 
-test('it says nothing where income is not the main news', () => {
+test('there is no headline about income unless a nearby limit matters', () => {
   for (const income of [undefined, 30_000, 100_000]) expect(say({ income })).toBeUndefined();
   // The credit is only a few dollars a month.
   for (const income of [62_000, 65_000]) expect(say({ income, people: [25] })).toBeUndefined();

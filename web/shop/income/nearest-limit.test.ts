@@ -58,9 +58,12 @@ test.each([
     'No income limit changes this plan’s price. Everyone probably qualifies for',
   ],
   [{ income: undefined }, 'What if my income changes? Slide to try an income.'],
-])('concludes from %j', ({ name = 'first', state, planYear, ...request }, expected) => {
-  const quote = ask(plans, { ...request, include: ['byIncome'] }, { state, planYear });
-  const plan = quote.byIncome.find(({ planName }) => planName === name);
-  const { title, text } = concludeChange(quote, plan, request.income);
-  expect(`${title} ${text}`).toStartWith(expected);
-});
+])(
+  'the headline of the income chart fits the household %j',
+  ({ name = 'first', state, planYear, ...request }, expected) => {
+    const quote = ask(plans, { ...request, include: ['byIncome'] }, { state, planYear });
+    const plan = quote.byIncome.find(({ planName }) => planName === name);
+    const { title, text } = concludeChange(quote, plan, request.income);
+    expect(`${title} ${text}`).toStartWith(expected);
+  },
+);

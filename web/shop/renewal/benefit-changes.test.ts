@@ -21,7 +21,7 @@ const after = makePlan('new', 500, {
   ],
 });
 
-test('names what members pay, and not rates, names or remarks', () => {
+test('a renewal lists changes in what members pay for care, but not in rates, names, or remarks', () => {
   expect(listBenefitChanges(before, after, false).map(writeLine)).toEqual([
     'HSA-eligible: Yes → No',
     'Deductible: $2,000 → $2,500',

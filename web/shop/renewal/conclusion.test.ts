@@ -19,7 +19,7 @@ test('the plan that the conclusion is about comes first', () => {
   expect(names([own, cheap], { people: [{ age: 65 }] })).toEqual(['A1']);
 });
 
-test('from January 1, the insurer has left', () => {
+test('from January 1, a renewal says that the insurer "has left" instead of "is leaving"', () => {
   const titles = ['2026-12-31', '2027-01-01'].map((day) => concludeRenewal(renew([cheap], {}, day)).title);
   expect(titles).toEqual(['Your insurer is leaving.', 'Your insurer has left.']);
 });

@@ -91,7 +91,7 @@ test.each([
     ]);
 });
 
-test('columns share a meaning only if they complete each other', async () => {
+test('two columns get the same proposed meaning only if they complement each other', async () => {
   const { meanings, warnings } = await propose({
     'Medical ded': '500|',
     'Combined ded': '|900',

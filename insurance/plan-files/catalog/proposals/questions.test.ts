@@ -72,7 +72,7 @@ test.each([
   ['ID,ER,ER coinsurance\nA,30% after deductible,0.3', [], '30% coinsurance after deductible'],
   ['ID,ER,OON ER\nA,$5,60% coinsurance', [], '$5 copay'],
   ['ID,ER\nA,NC', ['Not covered'], 'Not covered'],
-])('the prices of %j need the answers %j', async (csv, labels, prices) => {
+])('the prices of the sheet %j are imported after the answers %j', async (csv, labels, prices) => {
   const plans = await answer(csv, ...labels);
   expect(plans.flatMap(({ benefits }) => benefits.map(toPrice)).join('; ')).toBe(prices);
 });
@@ -99,7 +99,7 @@ test.each([
   ['ID,Employee + family OOP\nA,9000', [], undefined],
   [',Family,Individual\nID,OOP,OOP\nA,9000,4500', [], 4500],
   ['Family plans\nID,Ded,OOP\nA,5,4500', [], 4500],
-])('the individual maximum of %j needs the answers %j', async (csv, labels, maximum) => {
+])('the out-of-pocket maximum of the sheet %j is settled by the answers %j', async (csv, labels, maximum) => {
   const [plan] = await answer(csv, ...labels);
   expect(plan.planCostShares.outOfPocketLimit).toBe(maximum);
 });
@@ -126,7 +126,7 @@ test.each([
   ['ID,Carrier,Ded\nA,Oak,5\nA,Elm,6', ['Use "Carrier" and "ID"'], ['Oak_A', 'Elm_A']],
   ['ID,Carrier,Zone\nA,Oak,E\nA,Elm,E\nA,Oak,W', ['Use'], ['Oak_A_E', 'Elm_A_E', 'Oak_A_W']],
   ['ID,Year,Ded\nA,2026,5\nA,2027,6\nA,2027,6', [], ['A', 'A']],
-])('the key of %j needs the answers %j', async (csv, labels, keys) => {
+])('the key column of the sheet %j is settled by the answers %j', async (csv, labels, keys) => {
   expect((await answer(csv, ...labels)).map(({ objectId }) => objectId.split(':')[1])).toEqual(keys);
 });
 
@@ -142,7 +142,7 @@ test.each([
   ['$389.50', 389.5],
   ['1/31/2027', '2027-01-31'],
   ['Y', true],
-])('the cell that makes a text of a column of %s is named', async (text, value) => {
+])('a question names the one cell that turns a column of values like %s into text', async (text, value) => {
   const csv = `ID,Ded,Extra\nA,5,${text}\nB,5,${text}\nC,5,TBD\nD,5,N/A`;
   const [{ questions }] = (await accept(csv)).reviews;
   expect(questions).toMatchObject([{ text: expect.stringContaining('because of "TBD".'), isOptional: true }]);
@@ -184,14 +184,17 @@ test.each([
   ],
   ['Contract ID,Plan ID\nH1,001', [key('H1_001'), key('001')]],
   ['Carrier,Plan ID\nElm,1', [key('Elm_1'), key('1')]],
-])('%j is imported without an answer, and each answer settles its question', async (csv, results) => {
-  const [{ questions, isConfirmed }] = (await accept(csv)).reviews;
-  expect({ questions, isConfirmed }).toMatchObject({ questions: [{ isAwaited: true }], isConfirmed: true });
-  const answered = await Promise.all(
-    questions[0].answers.map(({ corrections }) => accept(csv, [...defaults, ...corrections])),
-  );
-  expect(answered).toMatchObject(results.map((plan) => ({ plans: [plan], reviews: [{ questions: [] }] })));
-});
+])(
+  'the sheet %j is imported without an answer, and each answer settles its question',
+  async (csv, results) => {
+    const [{ questions, isConfirmed }] = (await accept(csv)).reviews;
+    expect({ questions, isConfirmed }).toMatchObject({ questions: [{ isAwaited: true }], isConfirmed: true });
+    const answered = await Promise.all(
+      questions[0].answers.map(({ corrections }) => accept(csv, [...defaults, ...corrections])),
+    );
+    expect(answered).toMatchObject(results.map((plan) => ({ plans: [plan], reviews: [{ questions: [] }] })));
+  },
+);
 
 test.each([
   ['two columns that agree', 'ID,Ded,Medical Ded\nA,$500,500'],

@@ -17,7 +17,7 @@ const edit = (changes: object) => ({
 test.each([
   [true, 'HMO'],
   [false, 'PPO'],
-])('settling a conflict keeps the other changes of both sides: mine %p', (keepsMine, planType) => {
+])('settling a conflict keeps the other changes of both sides (keepsMine: %p)', (keepsMine, planType) => {
   const json = edit({ planType: 'HMO', planName: 'Mine' });
   const stored = [toPlan({ planType: 'PPO', issuer: 'Theirs' })];
   expect(applyJson(json, stored).conflicts).toMatchObject([{ path: '/planType' }]);

@@ -10,7 +10,7 @@ test.each([
   [' ', 1, 'expected a value'],
   ['\u00a0{"objectId": "a"}', 1, 'not valid JSON'],
   ['['.repeat(200), 1, 'too deeply'],
-])('refuses %j at line %d', (text, line, words) => {
+])('the JSON editor refuses %j at line %d', (text, line, words) => {
   expect(readText(text, 'a').mistake).toMatchObject({ line, message: expect.stringContaining(words) });
 });
 
@@ -19,7 +19,7 @@ test.each([
   ['/list/1/21', 4, '500'],
   ['/list/1/missing', 2, '{'],
   ['', 1, '{'],
-])('finds "%s" in the text', (pointer, line, selected) => {
+])('the JSON editor locates the pointer "%s" in its text', (pointer, line, selected) => {
   const text = '{"list": [0,\n{\n"a/b": "x",\n"21": 500}]}';
   const found = locateIn(text)({ pointer, detail: '' });
   expect([found.line, text.slice(found.offset, found.offset + found.length)]).toEqual([line, selected]);
