@@ -10,7 +10,7 @@ import { type PlanState, readLiving } from './indexing/audit.ts';
 import { call } from './library.ts';
 import { requireKnownChange, requireKnownKeys } from './unknown-data.ts';
 
-/** Reads a store for a backup, and writes it again. `src/maintenance/backup/` describes what belongs together. */
+/** Reads a store's data for a backup, and restores it. `src/maintenance/backup/` puts these steps together. */
 
 /** Limits of one read, which blocks Redis. */
 const pageChanges = 500;
@@ -59,19 +59,19 @@ export interface LetterRecord {
   readonly fields: readonly string[];
 }
 
-/** The next changes after a position. */
+/** The next changes after a position in the stream. A position is the revision of the last change read. */
 export interface ChangePage {
   readonly records: readonly (ChangeRecord | PlanRecord)[];
-  /** The position after them. */
+  /** The position from which the next page continues. */
   readonly reached: number;
 }
 
 /**
- * Reads the next changes of all organizations. If a change after the position is no longer in the stream, returns the
- * oldest position from which all are. Throws `Failure`.
+ * Reads the next changes of all organizations. If some have already been trimmed from the stream, returns instead the
+ * oldest position from which the stream is complete. Throws `Failure`.
  */
 export async function readChanges(store: Store, position: number): Promise<ChangePage | { oldest: number }> {
-  // The function returns one of these three words first.
+  // The Lua function returns the kind of result first.
   const [kind, reached, , ...rest] = (await patiently(() =>
     call(store, 'feed_page', '', '1', position, pageChanges, pageBytes, 'facts'),
   )) as ['changes' | 'lost' | 'future', ...string[]];
@@ -85,7 +85,7 @@ export async function readChanges(store: Store, position: number): Promise<Chang
         return { kind: 'change' as const, ...makeRevision({ ...metadata, facts }, revision, body) };
       } catch (error) {
         if (!(error instanceof UnreadableEntryError)) throw error;
-        // The entry is damaged, but not the plan that it has changed.
+        // The stream entry is damaged, but the stored plan is intact, so back that up instead.
         return readPlanAt(store, revision);
       }
     }),
@@ -109,7 +109,7 @@ export async function readPlans(
   return page && { records: page.plans.flatMap(toRecord), reached: page.reached };
 }
 
-/** Reads the plan whose current revision this is, if there is one. */
+/** Reads the plan whose current revision is `revision`, if there is one. */
 async function readPlanAt(store: Store, revision: string): Promise<readonly PlanRecord[]> {
   const page = await patiently(() => readLiving(store, `${BigInt(revision) - 1n}`, revision));
   return page?.plans.flatMap(toRecord) ?? [];
@@ -120,7 +120,7 @@ function toRecord({ plan, revision, org, actor, atMs: at, trace, body }: PlanSta
   return [{ kind: 'plan', plan, revision: Number(revision), org, actor, at, trace, body }];
 }
 
-/** Yields the keys that begin with a prefix, some of them repeatedly. */
+/** Yields the keys that begin with a prefix. `SCAN` may return a key more than once. */
 async function* scan({ redis }: Store, prefix: string): AsyncGenerator<string[]> {
   let cursor = '0';
   let { stream } = redis;
@@ -154,9 +154,9 @@ export async function* readIdempotencyKeys(
     const values = await patiently(() => store.redis.mget(keys));
     yield keys.flatMap((key, index): KeyRecord[] => {
       const value = values[index];
-      // It has expired meanwhile.
+      // The key has expired since the scan.
       if (value == null) return [];
-      // Only the commit function writes this.
+      // The cast is safe, because only `functions/commit.lua` writes these values.
       const { answer } = JSON.parse(value) as { answer: { revision?: string } };
       const isLater = Number(answer.revision ?? 0) > position;
       return isLater ? [] : [{ kind: 'key', name: key.slice(root.length), value }];
@@ -172,7 +172,7 @@ export async function* readLetters({ redis, names }: Store): AsyncGenerator<read
       page.map(async (id): Promise<LetterRecord[]> => {
         const fields = ['queue', 'plan', 'revision', 'summary', 'message'] as const;
         const found = await patiently(() => redis.hmget(names.key(`dead-letter:${id}`), ...fields));
-        // It was dropped or redriven meanwhile.
+        // The dead letter was dropped or redriven after its ID was read.
         if (found[0] === null) return [];
         return [{ kind: 'letter', fields: [id, ...found.map((field) => field ?? '')] }];
       }),
@@ -182,15 +182,15 @@ export async function* readLetters({ redis, names }: Store): AsyncGenerator<read
 }
 
 /**
- * Prepares an empty store for a backup; until `finishRestore`, no process works on it. Returns `data` if it is not
- * empty, and `other` if another backup was restored in part. Throws `Failure('unavailable')`.
+ * Begins to restore a backup into an empty store, which no process can use until `finishRestore`. Returns `data` if the
+ * store is not empty, and `other` if another backup was restored in part. Throws `Failure('unavailable')`.
  */
 export async function beginRestore(
   store: Store,
   backup: string,
   { id, born, position }: { readonly id: string; readonly born: string; readonly position: number },
 ): Promise<'ready' | 'data' | 'other'> {
-  // The function returns one of the three words.
+  // The Lua function returns one of the strings in this cast.
   const answer = await patiently(() => call(store, 'restore', 'begin', backup, id, born, position));
   return answer as 'ready' | 'data' | 'other';
 }
@@ -216,7 +216,7 @@ export async function restoreRevisions(
   await patiently(() => call(store, 'restore', 'revisions', ...args));
 }
 
-/** Like a new key, it is kept for a day from now: nobody could repeat a write while the store was lost. */
+/** A restored idempotency key lasts a full day again, because no client could retry while the store was lost. */
 const keepKeyS = 86_400;
 
 export async function restoreKey({ redis, names }: Store, { name, value }: KeyRecord): Promise<void> {
@@ -257,7 +257,7 @@ export async function restoreMarket(store: Store, { kind, org, field, value }: M
   await patiently(() => call(store, 'restore', kind, org, field, value));
 }
 
-/** Opens the restored store. Throws `Failure('unavailable')`. */
+/** Ends the restore, so that processes can use the store. Throws `Failure('unavailable')`. */
 export async function finishRestore(store: Store): Promise<void> {
   await patiently(() => call(store, 'restore', 'finish'));
 }

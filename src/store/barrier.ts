@@ -1,26 +1,26 @@
 import type { Redis } from 'ioredis';
 
 /*
- * The barrier: what Redis has answered leaves this process only when enough replicas have it, too. So no client, queue
- * or index ever learns of a write that a failover loses.
+ * The replication barrier holds back each reply from Redis until enough replicas have the data behind it. So no client,
+ * queue or index ever learns of a write that a failover loses.
  *
  * `WAIT` counts the replicas that have everything up to a position in the replication stream. Since Redis 7.2 this is
  * the position of the last command that this connection itself has replicated, so a read would wait for nothing.
- * `PUBLISH`, which is replicated but not stored, moves the position behind all that the connection has seen. A cluster
+ * `PUBLISH`, which is replicated but not stored, moves the position past all that the connection has seen. A cluster
  * does not replicate `PUBLISH`, so there a script sets and deletes a key, for the replicas only.
  */
 
 /** The replicas of the primary that a connection leads to. */
 export interface Replicas {
-  /** How many must have what Redis has answered. */
+  /** How many replicas must have the data behind a reply before the reply is used. */
   readonly required: number;
-  /** How many there are, including those that are down. */
+  /** How many replicas there are, including those that are down. */
   readonly known: number;
 }
 
 /** Each `WAIT` is short, because it blocks the connection, and because the number of required replicas can change. */
 const waitMs = 100;
-/** After this time the answer counts as lost, like that of a broken connection. */
+/** How long to wait for the replicas in total. After that, the reply counts as lost, as on a broken connection. */
 const patienceMs = 3_000;
 const channel = 'planbase:barrier';
 /**
@@ -31,7 +31,7 @@ const clusterScript = `#!lua flags=allow-oom
 redis.set_repl(redis.REPL_REPLICA)
 redis.call('SET', KEYS[1], '')
 redis.call('DEL', KEYS[1])`;
-/** The answers of a former primary: it is a replica now, has become one meanwhile, or has lost its cluster. */
+/** Errors from a former primary: it is a replica now, became one during the `WAIT`, or has lost its cluster. */
 const demoted = /^(UNBLOCKED|MOVED|READONLY|CLUSTERDOWN)|WAIT cannot be used/;
 
 /** Too few replicas have the data behind an answer, so a failover could lose it. This counts as a lost connection. */
@@ -54,9 +54,9 @@ export async function readReplicas(redis: Redis): Promise<Replicas | undefined> 
 }
 
 /**
- * Resolves when enough replicas have all that this connection has answered, and will answer to the commands of this turn
- * of the event loop. Throws if the connection is lost before, because the next one may lead to a primary without these
- * writes.
+ * Resolves when enough replicas have the data behind all replies on this connection, including the replies to commands
+ * sent in this turn of the event loop. Throws if the connection is lost first, because the next connection may lead to
+ * a primary without these writes.
  */
 export async function untilReplicated(redis: Redis): Promise<void> {
   await barriers.get(redis)?.pass();
@@ -74,7 +74,7 @@ class Barrier {
     this.count = count;
   }
 
-  /** All commands and answers of one turn of the event loop pass together. */
+  /** Waits for the replicas. All callers in one turn of the event loop share one wait. */
   pass(): Promise<void> {
     this.#next ??= this.#wait(this.#redis.stream);
     return this.#next;

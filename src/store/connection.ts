@@ -27,7 +27,7 @@ export interface Store extends ClockState {
   readonly commits: GroupCommit;
   /** Redis' memory at the last measurement. */
   memory: Memory;
-  /** When the newest measurement began, on the clock of `performance.now()`, and its end. */
+  /** When the newest memory measurement began, by `performance.now()`. `memoryMeasured` resolves when it ends. */
   memoryMeasuredMs: number;
   memoryMeasured: Promise<void>;
   /** How Redis stores acknowledged writes; undefined before the first check. */
@@ -36,7 +36,7 @@ export interface Store extends ClockState {
   streamBytes: number;
   /** Maximum number of an organization's plans; commits that would add more are rejected. Only the API has one. */
   maxPlans?: number | undefined;
-  /** The plan cache; undefined in processes without a tail. */
+  /** The plan cache; undefined in processes that do not follow the stream of changes (`cache/tail.ts`). */
   cache: Cache | undefined;
   /** Reports entries of the stream that cannot be read. */
   readonly unreadable: UnreadableEntries;
@@ -45,9 +45,9 @@ export interface Store extends ClockState {
   meter: CommitMeter | undefined;
 }
 
-/** Where Redis is, as in the settings. With a URL alone, replicas count only in cluster mode. */
+/** The settings that locate Redis. Given only a URL, Planbase waits for replicas only in cluster mode. */
 export interface RedisAddress {
-  /** With Sentinels, only user, password, database and scheme count. */
+  /** With Sentinels, only the user, password, database and scheme of this URL are used. */
   readonly redisUrl: string;
   readonly redisSentinels?: readonly SentinelAddress[] | undefined;
   readonly redisSentinelName?: string;
@@ -70,13 +70,13 @@ const commonOptions = {
   maxRetriesPerRequest: 0,
   connectTimeout: 2_000,
   retryStrategy: retryDelayMs,
-  // These would let ioredis move a connection to another server, and relax its timeouts.
+  // Maintenance notifications would let ioredis move a connection to another server, and relax its timeouts.
   maintNotifications: 'disabled',
 } as const;
 
 /**
  * ioredis' own `failoverDetector` is not used: if it reports a failover while the connection is being opened, ioredis
- * never connects again (6.2.0). The barrier leaves a former primary instead.
+ * never connects again (6.2.0). Instead, `Sentinels.countReplicas` disconnects from a former primary.
  */
 const sentinelOptions = {
   retryStrategy: (attempt: number) => Math.min(retryDelayMs(attempt), 200),
@@ -89,8 +89,8 @@ const sentinelOptions = {
 const refusals = new WeakMap<Redis, RefusedError>();
 
 /**
- * Connects to Redis, directly or to the primary that Sentinels or a cluster name, and sets up the barrier if there are
- * replicas.
+ * Connects to Redis, directly or to the primary that Sentinels or a cluster name. If there are replicas, it sets up the
+ * barrier that holds back replies until they are replicated (`barrier.ts`).
  */
 function connect(
   address: RedisAddress,
@@ -126,7 +126,7 @@ function connect(
       ...sentinelOptions,
       sentinels: [...sentinels],
       name,
-      // ioredis uses one password for all of them.
+      // ioredis uses one password for all Sentinels.
       sentinelPassword: sentinels[0]?.password ?? '',
       ...(isTls && { enableTLSForSentinelMode: true, tls: {}, sentinelTLS: {} }),
     }),
@@ -196,7 +196,7 @@ export type Blocking = Redis;
 
 /** No read may block for longer, or its connection would count as dead. A longer wait takes several reads. */
 export const maxBlockMs = 2_000;
-/** Longer than `maxBlockMs`, also when it is halved for Sentinels. */
+/** Socket timeout of a blocking connection. It exceeds `maxBlockMs`, even when it is halved for Sentinels. */
 const blockingAnswerMs = 5_000;
 
 /** Opens a connection for blocking reads, without pipelining. */
@@ -245,8 +245,8 @@ export function redisNowMs(store: Store): number {
 }
 
 /**
- * Returns how far a stored time is from Redis' clock, in milliseconds. A time that was stored while the clock was ahead
- * thus counts as old, and not as fresh until the clock is there again.
+ * Returns the absolute difference between a stored time and Redis' clock, in milliseconds. If the clock was set back, a
+ * time in the future thus counts as old, instead of staying fresh until the clock catches up.
  */
 export function distanceFromNowMs(store: Store, storedMs: number): number {
   return Math.abs(redisNowMs(store) - storedMs);

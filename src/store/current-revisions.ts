@@ -10,16 +10,18 @@ export interface PlanRevision {
 }
 
 /**
- * A body, or only its size in bytes. Undefined if the revision is not current, or if the caller may not see it. Bodies from
- * Redis stay bytes: as a string, one character beyond Latin-1 would double their memory, and sending would copy them.
+ * A body, or only its size in bytes. Undefined if the revision is not current, or if the caller may not see it. Bodies
+ * from Redis stay bytes: as a string, one character beyond Latin-1 would double their memory, and sending would copy
+ * them.
  */
 export type CurrentBody = string | Buffer | number | undefined;
 
 /**
  * Reads those of the revisions that are still their plans' current ones: from the cache, and the rest in one call of
- * Redis. It adds nothing to the cache, so that paging through a catalog evicts nothing. Throws `Failure('unavailable')`.
+ * Redis. It adds nothing to the cache, so that paging through a catalog evicts nothing. Throws
+ * `Failure('unavailable')`.
  *
- * @param bytes once Redis has this many bytes of bodies, it returns only the sizes of the rest
+ * @param bytes the budget for bodies from Redis; once it is spent, only the sizes of the rest are returned
  */
 export async function readCurrent(
   store: Store,
@@ -37,7 +39,7 @@ export async function readCurrent(
   const pairs = wanted.flatMap(({ plan, revision }, index) =>
     cached[index] === undefined ? [plan, revision] : [],
   );
-  // The function returns a body or a size for each pair, and 0 for a revision that is not current.
+  // The Lua function returns a body or a size for each pair, and 0 for a revision that is not current.
   const answer = (await bodyReads.run(caller.org ?? '', () =>
     mapRedisErrors(callForBytes(store, 'read_current', ...toCallerArgs(caller), bytes, ...pairs)),
   )) as (Buffer | number)[];

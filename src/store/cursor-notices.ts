@@ -2,21 +2,22 @@ import type { Blocking, Store } from './connection.ts';
 import { keepSubscribed } from './keep-subscribed.ts';
 
 /*
- * A paged search holds a slot in the API process that served its first page, but any process may serve its last one.
- * That process publishes the slot's ID to all others. Nothing stores these notices: if one gets lost, the slot stays
- * taken until its cursor expires. A notice that renews a slot also has a time, and if it gets lost, the scroll may end
- * early with an error. Earlier versions take a notice that they do not know for an unknown ID, and ignore it.
+ * Open cursors are limited, so a paged search holds a slot in the API process that served its first page. But any
+ * process may serve its last page, and then publishes the slot's ID to all others. Nothing stores these notices: if one
+ * gets lost, the slot stays taken until its cursor expires. A notice that renews a slot also has the new lifetime, and
+ * if it gets lost, the scroll may end early with an error. Earlier versions take a notice that they do not know for an
+ * unknown ID, and ignore it.
  */
 
 const toChannel = ({ names }: Pick<Store, 'names'>) => names.key('finished-cursors');
 
 /** Tells all API processes that the search in this slot is finished. */
 export function publishFinishedCursor(store: Store, slotId: string): void {
-  // Searches also work while Redis is unreachable.
+  // Errors are ignored, because searches must work while Redis is unreachable.
   store.redis.publish(toChannel(store), slotId).catch(() => {});
 }
 
-/** It has no space, because 1.6.0 would read the text after one as a lifetime. */
+/** The prefix contains no space, because 1.6.0 would read the text after a space as a lifetime. */
 const exhaustedPrefix = 'exhausted:';
 
 /** Tells all API processes that the scroll in this slot has served its last hit. */
@@ -24,15 +25,15 @@ export function publishExhaustedCursor(store: Store, slotId: string): void {
   store.redis.publish(toChannel(store), exhaustedPrefix + slotId).catch(() => {});
 }
 
-/** Tells all API processes that this slot lasts this long from now on. */
+/** Tells all API processes that this slot now expires in `lifetimeMs`. */
 export function publishRenewedCursor(store: Store, slotId: string, lifetimeMs: number): void {
   store.redis.publish(toChannel(store), `${slotId} ${lifetimeMs}`).catch(() => {});
 }
 
 /**
- * Calls `listener` with each notice. Returns a function that ends this, and closes the connection.
+ * Calls `listener` with the slot of each finished search. Returns a function that closes the connection.
  *
- * @param receiving a new connection only for this
+ * @param receiving a new connection that is dedicated to this subscription
  */
 export function watchFinishedCursors(
   store: Pick<Store, 'names' | 'logger'>,

@@ -3,13 +3,13 @@ import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
 
-/** What a dead letter was meant for: the search index or the history. Only messages of the first come from RabbitMQ. */
+/** The index that a dead letter was meant for. Only letters for the search index can come from RabbitMQ. */
 export const letterQueues = ['search', 'history'] as const;
 export type LetterQueue = (typeof letterQueues)[number];
 
 /** A message that failed every retry, and why. Times are in milliseconds since 1970. */
 export interface DeadLetterSummary {
-  /** Identifies the message in its queue, also if it arrives again. */
+  /** Identifies the message in its queue. A redelivered message has the same ID. */
   readonly id: string;
   /** A `LetterQueue`. */
   readonly queue: string;
@@ -38,9 +38,9 @@ export interface StoredMessage {
 
 /** A dead letter in the store. */
 export interface StoredDeadLetter extends DeadLetterSummary {
-  /** Its position in the order of storing. */
+  /** A sequence number that orders letters by when they were stored. */
   readonly number: string;
-  /** Always false: a redriven letter is removed at once. The command `dead-letters list --json` prints it. */
+  /** Always false, because a redriven letter is removed at once. It exists for `dead-letters list --json`. */
   readonly redriving: boolean;
 }
 
@@ -63,18 +63,18 @@ export async function storeDeadLetter(
   const { id, queue, plan = '', revision = '' } = summary;
   const texts = [JSON.stringify(summary), JSON.stringify(message)] as const;
   const args = [id, queue, plan, revision, ...texts, deadLetters, deadLetterBytes];
-  // The function returns one of the three words.
+  // The Lua function returns one of the strings in this cast.
   return (await call(store, 'store_dead_letter', ...args)) as 'stored' | 'kept' | 'full';
 }
 
-/** Returns letters after a number, in the order in which they were stored. Throws `Failure('unavailable')`. */
+/** Lists the letters whose `number` is above `after`, oldest first. Throws `Failure('unavailable')`. */
 export async function listDeadLetters(
   store: Store,
   queue: string | undefined,
   after: string,
   limit: number,
 ): Promise<StoredDeadLetter[]> {
-  // The function returns two strings per letter.
+  // The Lua function returns two strings per letter.
   const answer = (await mapRedisErrors(
     call(store, 'list_dead_letters', queue ?? '', after, limit),
   )) as string[];
@@ -90,7 +90,7 @@ export async function readDeadLetter(
     store.redis.hmget(letterKey(store, id), 'number', 'summary', 'message'),
   );
   if (!number || !summary || !message) return undefined;
-  // Only `storeDeadLetter` writes this.
+  // The cast is safe, because Planbase itself stored this JSON.
   return { ...toLetter(number, summary), message: JSON.parse(message) as StoredMessage };
 }
 
@@ -132,7 +132,7 @@ export async function dropDeadLetter(store: Store, id: string): Promise<boolean>
   return (await mapRedisErrors(call(store, 'drop_dead_letter', id))) === 1;
 }
 
-/** Only `storeDeadLetter` writes this. */
+/** The cast is safe, because Planbase itself stored the summary. */
 const toLetter = (number: string, summary: string): StoredDeadLetter => ({
   ...(JSON.parse(summary) as DeadLetterSummary),
   number,

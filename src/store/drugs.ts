@@ -15,7 +15,7 @@ const words = {
     "An organization's drug lists are limited to 256 MiB and 5,000 insurers over all states and years, and to 16 MiB and 100 insurers in one. Remove those of earlier years by sending no lists.",
 };
 
-/** Returns the number of the write. */
+/** Replaces an insurer's drug lists. Returns the write's sequence number, from the same counter as revisions. */
 export function writeDrugLists(
   store: Store,
   name: MarketName,
@@ -26,21 +26,21 @@ export function writeDrugLists(
   return writeMarketData(store, 'write_drugs', name.org, [toPrefix(name) + issuerId, json], words);
 }
 
-/** Returns the number of the write. */
+/** Replaces the drug names. Returns the write's sequence number, from the same counter as revisions. */
 export function writeDrugNames(store: Store, org: string, names: DrugNames): Promise<string> {
   const json = names.items.length === 0 ? '' : JSON.stringify(names);
   return writeMarketData(store, 'write_drugs', org, [namesField, json], words);
 }
 
 async function read(store: Store, org: string, field: string): Promise<string | undefined> {
-  // The function returns JSON or null.
+  // The Lua function returns JSON or null.
   return ((await mapRedisErrors(call(store, 'read_drugs', org, field))) as string | null) ?? undefined;
 }
 
 /** Returns `DrugNames` as JSON. */
 export const readDrugNames = (store: Store, org: string) => read(store, org, namesField);
 
-/** Names a version of `DrugNames`, for its entity tag. */
+/** Hashes the JSON of `DrugNames`, for its entity tag. */
 export const digestDrugNames = (json: string): string =>
   createHash('sha256').update(json).digest('hex').slice(0, 32);
 
@@ -51,7 +51,7 @@ export const readDrugLists = (store: Store, name: MarketName, issuerId: string) 
 /** Returns the insurers of a market that have lists. */
 export async function listDrugInsurers(store: Store, name: MarketName): Promise<string[]> {
   const prefix = toPrefix(name);
-  // The function returns fields.
+  // The Lua function returns hash fields of the form `<state>:<year>:<issuerId>`.
   const fields = (await mapRedisErrors(call(store, 'list_drugs', name.org, prefix))) as string[];
   return fields.map((field) => field.slice(prefix.length));
 }

@@ -62,7 +62,7 @@ export async function requireDurable(store: Store): Promise<void> {
 export interface Risk {
   /** What can happen, and the remedy. */
   readonly text: string;
-  /** The Redis settings that end the risk, if any do. `maxmemory` has no value, because that depends on the machine. */
+  /** The Redis settings that remove the risk, if any. `maxmemory` has no value, which depends on the machine. */
   readonly settings: readonly Setting[];
 }
 
@@ -84,7 +84,7 @@ export function describeRefusal(durability: Durability): string | undefined {
   return findEvictionRisk(durability)?.text;
 }
 
-/** Returns what Planbase relies on without being able to check it; undefined if it relies on no service. */
+/** Describes the durability that Planbase assumes of a managed service and cannot check; undefined if none. */
 export function describeReliance({ service, isCluster, replicas }: Durability): string | undefined {
   if (service === 'MemoryDB')
     return 'MemoryDB stores each write in its transaction log before it answers, so Planbase needs no append-only file or replicas.';
@@ -103,7 +103,7 @@ export function listWarnings(durability: Durability): string[] {
   return listRisks(durability).map(({ text }) => text);
 }
 
-/** Returns the risks despite which processes work with this Redis. */
+/** Returns the risks that cause only a warning. Unlike eviction, they do not stop Planbase from using this Redis. */
 export function listRisks(durability: Durability): Risk[] {
   const risks = listStorageRisks(durability);
   if (!durability.hasMemoryLimit) {
@@ -132,7 +132,7 @@ function listReplicaRisks({ known, backlogBytes, hasMinimum }: ReplicaState): Ri
   return risks;
 }
 
-/** Returns what is wrong with the replicas, with the remedy. No setting is the cause. */
+/** Returns a warning if replicas are down or out of sync. It is not a `Risk`, because no setting causes it. */
 export function listMissingReplicas({ replicas }: Durability): string[] {
   if (replicas === undefined || replicas.required === replicas.known) return [];
   const { required, known } = replicas;
@@ -179,12 +179,12 @@ async function readReplicaState({ redis }: Store): Promise<ReplicaState | undefi
   return {
     ...replicas,
     backlogBytes: Number(/^repl_backlog_size:(\d+)/m.exec(info)?.[1]),
-    // Redis counts them only then.
+    // `INFO` has this field only if `min-replicas-to-write` is set.
     hasMinimum: info.includes('min_slaves_good_slaves'),
   };
 }
 
-/** Managed Redis often refuses CONFIG. */
+/** Reads the fsync settings. `fsync` is undefined if Redis refuses `CONFIG`, as managed services often do. */
 async function readFsync({ redis }: Store): Promise<Pick<Durability, 'fsync' | 'pausesFsync'>> {
   try {
     // Names and values alternate.

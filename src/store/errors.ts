@@ -4,12 +4,12 @@ import { NotReplicatedError } from './barrier.ts';
 
 /** Converts errors of Redis into failures for callers, here and nowhere else. */
 
-/** Name of the errors that Redis returns. */
+/** The `name` that ioredis gives to error replies from Redis. */
 export const replyError = 'ReplyError';
 
 /**
- * Planbase does not connect to this Redis until an operator changes something. The message names the cause and the
- * remedy, and no host. Counts as a fault of the connection.
+ * Planbase cannot use this Redis until an operator changes something. The message gives the cause and the remedy, but
+ * never a host name. `isConnectionFault` is true for this error.
  */
 export class RefusedError extends Error {}
 
@@ -32,7 +32,7 @@ const temporary = new Set([
 /** Codes of states that last until an operator changes the configuration. */
 const permanent = new Set(['ASK', 'DENIED', 'NOAUTH', 'NOPERM', 'WRONGPASS']);
 
-/** Errors with the generic code `ERR`, and the code that describes them. */
+/** Redis reports these errors with the generic code `ERR`. Each pair is part of a message, and the code to use. */
 const disguised = [
   ['The user executing the script', 'NOPERM'],
   ['ACL failure in script', 'NOPERM'],

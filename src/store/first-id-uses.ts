@@ -1,10 +1,10 @@
-/** Counts how often the first ID of a scroll has delivered hits, in all API processes together. */
+/** Counts, across all API processes, how often the scroll ID from a scroll's first response was used to get hits. */
 import type { Store } from './connection.ts';
 
-/** The key is no lease, but the `backup` command of 1.6.0 refuses a store with a kind of key that it does not know. */
+/** The key begins with `lease:` only because the `backup` command of 1.6.0 refuses unknown kinds of keys. */
 const toKey = ({ names }: Store, slotId: string) => names.key(`lease:scroll:${slotId}`);
 
-/** Adds a use, and returns their number; undefined if Redis cannot count, for example because it is out of memory. */
+/** Increments the count and returns it; undefined if Redis fails, for example because it is out of memory. */
 export async function countFirstIdUse(
   store: Store,
   slotId: string,
@@ -20,7 +20,7 @@ export async function countFirstIdUse(
   }
 }
 
-/** Deletes the count of a closed scroll, so that the limit on open scrolls also limits these keys. Otherwise, it expires. */
+/** Deletes a closed scroll's count before it expires, so that the limit on open scrolls also limits these keys. */
 export function forgetFirstIdUses(store: Store, slotId: string): void {
   store.redis.del(toKey(store, slotId)).catch(() => {});
 }

@@ -172,7 +172,7 @@ export class GroupCommit {
     try {
       const answer = await failpoint('commit', () => call(this.#store, name, ...texts));
       this.#roundTripsMs = [this.#roundTripsMs[1], performance.now() - sentMs];
-      // The function returns a list with an answer for each commit.
+      // The Lua function returns a list with an answer for each commit.
       const answers = JSON.parse(String(answer)) as unknown[];
       onAnswer();
       for (const [index, { resolve }] of commits.entries()) resolve(answers[index]);

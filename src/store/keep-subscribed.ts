@@ -7,7 +7,7 @@ const repeatEveryMs = 10_000;
  * leaves the connection open when it refuses a channel, so nothing else would notice that an operator has allowed it.
  * And a connection notices a dead server, and moves on to its successor, only while it waits for an answer.
  *
- * @param receiving a new connection only for this
+ * @param receiving a new connection that is dedicated to this subscription
  * @param onAnswer gets the error of each attempt, or undefined if it has succeeded
  */
 export function keepSubscribed(

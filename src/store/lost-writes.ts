@@ -1,4 +1,4 @@
-/** What Redis stores about the writes that it has lost. `src/maintenance/losses/` finds them. */
+/** The result of the last check for confirmed writes that Redis has lost. `src/maintenance/losses/` finds them. */
 import { Failure } from '../lib/failure.ts';
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
@@ -6,9 +6,9 @@ import { setNotes } from './indexing/notes.ts';
 import { call } from './library.ts';
 
 export interface LossCheck {
-  /** The number of plans with a loss that is neither recovered nor accepted. */
+  /** The number of plans with a lost write that no operator has recovered or accepted. */
   readonly plans: number;
-  /** The store's head at that check; 0 before the first one. */
+  /** The store's newest revision at the time of the check; 0 before the first check. */
   readonly head: number;
 }
 
@@ -24,8 +24,8 @@ export function writeLossCheck(store: Store, check: Partial<LossCheck>): Promise
 }
 
 /**
- * Commits a plan as it is, with a reason: as a repair, or as a deletion for `org` if there is no such plan. Returns the new
- * revision; undefined if the plan no longer has the revision `stored`. Throws `Failure('unavailable')`.
+ * Commits a plan as it is, with a reason: as a repair, or as a deletion for `org` if there is no such plan. Returns the
+ * new revision; undefined if the plan no longer has the revision `stored`. Throws `Failure('unavailable')`.
  */
 export async function confirmPlan(
   store: Store,

@@ -20,7 +20,7 @@ const parts = [
 export const toField = ({ state, planYear }: MarketName, part: keyof Declaration): string =>
   `${state}:${planYear}:${part}`;
 
-/** Replaces the given parts, and returns the number of the write. Throws `Failure`. */
+/** Replaces the given parts of a market's declaration. Returns the write's sequence number. Throws `Failure`. */
 export async function writeDeclaration(store: Store, name: MarketName, given: Declaration): Promise<string> {
   const required = given.benchmarkPlans?.flatMap(({ objectIds }) => objectIds) ?? [];
   const fields = parts.flatMap((part) =>
@@ -34,7 +34,10 @@ export async function writeDeclaration(store: Store, name: MarketName, given: De
   });
 }
 
-/** Writes what bypasses the stream of changes, and returns the number of the write. Throws `Failure`. */
+/**
+ * Writes a declaration or drug data, which bypass the stream of changes. Returns the write's sequence number, from the
+ * same counter as revisions. Throws `Failure`.
+ */
 export async function writeMarketData(
   store: Store,
   name: 'declare_market' | 'write_drugs',
@@ -63,7 +66,7 @@ export async function readDeclaration(
   wanted: readonly (keyof Declaration)[] = parts,
 ): Promise<Declaration> {
   const fields = wanted.map((part) => toField(name, part));
-  // The function returns JSON or null for each field.
+  // The Lua function returns JSON or null for each field.
   const texts = (await mapRedisErrors(call(store, 'read_market', name.org, ...fields))) as (string | null)[];
   return Object.fromEntries(
     wanted.flatMap((part, index) => {
@@ -80,7 +83,7 @@ export async function readZipCodeLists(
   state: string,
   maxYears: number,
 ): Promise<NonNullable<Declaration['zipCodes']>[]> {
-  // The function returns JSON for each year.
+  // The Lua function returns JSON for each year.
   const texts = (await mapRedisErrors(
     call(store, 'read_zip_codes', org, state, String(maxYears)),
   )) as string[];
@@ -89,12 +92,12 @@ export async function readZipCodeLists(
 
 /** What decides whether markets in memory are current. */
 export interface MarketState {
-  /** The newest number that any write has had. */
+  /** The last sequence number that the store has issued. `head` is the newest revision of any plan. */
   readonly number: number;
   readonly head: number;
   /** The organization has no change after this revision. */
   readonly newestChange: number;
-  /** The number of the organization's last declaration. */
+  /** The sequence number of the organization's last write of a declaration or of drug data. */
   readonly declarations: number;
   /** Changes whenever the search index is replaced. */
   readonly epoch: number;
@@ -102,7 +105,7 @@ export interface MarketState {
 
 /** `org` is undefined for all organizations. Throws `Failure('unavailable')`. */
 export async function readMarketState(store: Store, org: string | undefined): Promise<MarketState> {
-  // The function returns five numbers as strings.
+  // The Lua function returns five numbers as strings.
   const answer = (await mapRedisErrors(call(store, 'market_state', org ?? ''))) as string[];
   const [number = 0, head = 0, newestChange = 0, declarations = 0, epoch = 0] = answer.map(Number);
   return { number, head, newestChange, declarations, epoch };
@@ -113,12 +116,13 @@ const maxUnindexed = 100_000;
 /** Returns the plans whose current state the search index may lack. Throws `Failure('unavailable')`. */
 export async function readUnindexed(store: Store, org: string | undefined): Promise<Set<string>> {
   const ids = new Set<string>();
-  // Between two pages, a doubted plan can become pending, a pending one can fail, and a failed one can be retried.
+  // Plans move between these sets during the scan, so the order matters, and `failed` is read twice. A `doubted` plan
+  // (one that a replaced index may lack) can become pending, a pending one can fail, and a failed one can be retried.
   for (const set of ['doubted', 'failed', 'pending', 'failed']) {
     let cursor = '0';
     do {
       const answer = await mapRedisErrors(call(store, 'unindexed', org ?? '', set, cursor));
-      // The function returns a cursor and a list of ids.
+      // The Lua function returns a cursor and a list of ids.
       const [next, page] = answer as [string, string[]];
       for (const id of page) ids.add(id);
       if (ids.size > maxUnindexed) {

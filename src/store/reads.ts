@@ -12,7 +12,7 @@ import type { StoredPlan } from './stored-plan.ts';
 /** Maximum number of plans per call, because a call blocks Redis. */
 const pagePlans = 300;
 
-/** The index must have the same as Redis only of plans that are neither pending nor failed. */
+/** How far the indexing of a plan has come. The index must match Redis only for `searchable` plans. */
 export type PlanProgress = 'pending' | 'searchable' | 'failed';
 
 /** The progress of a plan from commit to index. */
@@ -26,7 +26,7 @@ export interface IndexingState {
   readonly reason: string | undefined;
   /** W3C traceparent of the request that made the current revision; empty for a repair. */
   readonly trace: string;
-  /** Of the current revision, in milliseconds of Redis' clock; undefined if it is not known yet. */
+  /** When the current revision passed each step, in milliseconds of Redis' clock; undefined if not known yet. */
   readonly times: {
     readonly committedMs: number | undefined;
     readonly relayedMs: number | undefined;
@@ -42,8 +42,8 @@ export function mayRead(caller: Caller, org: string | null | undefined): boolean
 }
 
 /**
- * Limits how many plans Redis reads for an organization at a time: their bodies take memory there, and delay the answers
- * to all others on the same connection. Anonymous callers have their own turns.
+ * Limits how many plans Redis reads for an organization at a time: their bodies take memory there, and delay the
+ * answers to all others on the same connection. Anonymous callers share a separate limit.
  */
 export const bodyReads = new Turns(16);
 
@@ -71,7 +71,7 @@ async function read(
   id: string,
   isObject: '1' | '',
 ): Promise<StoredPlan | undefined> {
-  // The function returns an empty list, or these four strings.
+  // The Lua function returns an empty list, or these four strings.
   const [plan, body = '', revision = '', org = ''] = (await bodyReads.run(
     caller.isAnonymous ? anonymous : (caller.org ?? ''),
     () => mapRedisErrors(call(store, 'read_plan', id, ...toCallerArgs(caller), isObject)),
@@ -81,7 +81,7 @@ async function read(
 
 /**
  * Checks that reads of Redis include everything up to `token`, the revision in the answer to a write. Throws
- * `Failure('malformed-parameter')` for a token that no write has had, and `Failure('unavailable')`.
+ * `Failure('malformed-parameter')` for a token that was never issued, and `Failure('unavailable')`.
  */
 export async function checkChangeToken(store: Store, token: string | undefined): Promise<void> {
   if (token === undefined) return;
@@ -94,8 +94,8 @@ export async function checkChangeToken(store: Store, token: string | undefined):
 }
 
 /**
- * Reads the progress of a plan that the caller may see, also of a deleted one, until it is forgotten. Throws
- * `Failure('unavailable')`.
+ * Reads the indexing progress of a plan that the caller may see. That works for a deleted plan, too, until the sweeper
+ * removes its record. Throws `Failure('unavailable')`.
  */
 export async function readIndexing(
   store: Store,
@@ -113,7 +113,7 @@ export async function readManyIndexing(
 ): Promise<ReadonlyMap<string, IndexingState>> {
   const found = new Map<string, IndexingState>();
   for (const page of inGroups(plans, pagePlans)) {
-    // The function returns eleven strings per plan.
+    // The Lua function returns eleven strings per plan.
     const answer = (await mapRedisErrors(call(store, 'indexing', ...page))) as string[];
     for (const [i, row] of inGroups(answer, 11).entries()) found.set(page[i] ?? '', toIndexing(row));
   }
@@ -122,7 +122,7 @@ export async function readManyIndexing(
 
 function toIndexing(row: readonly string[]): IndexingState {
   const [org = '', committed, searchable, pending, failed, trace = '', ...times] = row;
-  // Only the function `fail_plan` writes this.
+  // The cast is safe, because only `fail` in `functions/projection.lua` writes this JSON.
   const failure = failed ? (JSON.parse(failed) as { reason: string }) : undefined;
   const [committedMs, relayedMs, deliveredMs, indexedMs, searchableMs] = times.map((time) =>
     time ? Number(time) : undefined,
@@ -148,26 +148,26 @@ export async function readPendingPlans({ redis, names }: Store, plans: readonly 
 }
 
 /**
- * Reads the oldest pending revision of each scope, in one call; infinite if there is none. The projection shows
- * everything before it. Throws `Failure('unavailable')`.
+ * Reads the oldest pending revision of each scope, in one call; infinite if there is none. The projection (`search` or
+ * `history`) has processed all earlier revisions. Throws `Failure('unavailable')`.
  *
  * @param scopes each `[projection, org]` as JSON, with an empty org for all organizations
  */
 export async function readOldestPending(store: Store, scopes: readonly string[]): Promise<number[]> {
-  // Only `Waits` makes them.
+  // The cast is safe, because Planbase builds the scopes itself.
   const pairs = scopes.flatMap((scope) => JSON.parse(scope) as [projection: string, org: string]);
   const answer = (await mapRedisErrors(call(store, 'oldest_pending', ...pairs))) as string[];
   return answer.map((oldest) => (oldest === '' ? Number.POSITIVE_INFINITY : Number(oldest)));
 }
 
 /**
- * Throws `Failure('unavailable')` if Redis is refused, or the cache was never filled. Does not ask Redis again after
- * that: cached plans, lists and searches work without it.
+ * Throws `Failure('unavailable')` if Planbase refuses to use this Redis, or if the cache was never filled. Once the
+ * check has passed, it sends nothing to Redis, because cached plans, lists and searches work during an outage.
  */
 export async function checkReadiness(store: Store): Promise<void> {
   const refusal = findRefusal(store.redis);
   if (refusal !== undefined) throw asFailure(refusal);
-  // The rejected setting may have been corrected meanwhile.
+  // Read the settings again if they were refused, because an operator may have corrected them.
   const isChecked = store.durability !== undefined && describeRefusal(store.durability) === undefined;
   const refused = isChecked ? undefined : describeRefusal(await mapRedisErrors(checkDurability(store)));
   if (refused !== undefined) throw new Failure('unavailable', refused, { retryAfterS: 5 });

@@ -1,12 +1,12 @@
 import type { Redis } from 'ioredis';
 import type { Replicas } from './barrier.ts';
 
-/** A count that is older than this is not used: another replica may have become able to take over. */
+/** A count of replicas is not used beyond this age, because another replica may have become eligible for promotion. */
 const validMs = 1_000;
 /** Age at which the replicas are counted again, in the background. */
 const renewMs = 300;
 
-/** Returns a function that answers with a recent result of `count` for the present socket of a connection. */
+/** Returns a version of `count` that caches its result briefly. A reconnect invalidates the result. */
 export function keepRecent(redis: Redis, count: () => Promise<Replicas>): () => Promise<Replicas> {
   let last: { replicas: Replicas; askedMs: number; stream: Redis['stream'] } | undefined;
   let counting: Promise<Replicas> | undefined;

@@ -1,11 +1,12 @@
 /**
- * Lets the costly searches of all API processes take turns, so that together they stay within `maxBytes`.
+ * A semaphore for memory: the costly searches of all API processes take turns, so that together they stay within
+ * `maxBytes`. A search's owner is its caller, and all anonymous callers are one owner. A search has two states:
  *
  * waiting   Each owner has one place in a common line, however many of its searches wait. A process asks Redis for its
  *           oldest one, until the owner is first and the search fits. The owner's next search goes to the end.
  * running   The search holds its bytes until it releases them. If its process dies, they are free after `leaseMs`.
  *
- * Searches work without Redis. Meanwhile, each process runs one costly search at a time, and none of the largest.
+ * While Redis is unreachable, each process runs one costly search at a time, and none above a third of `maxBytes`.
  */
 import { delay } from '../lib/delay.ts';
 import { Failure } from '../lib/failure.ts';
@@ -17,11 +18,11 @@ import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
 
 const defaultTimes = {
-  /** A process renews its turns several times within this. */
+  /** How long a turn lasts unless it is renewed. A process renews its turns several times within this period. */
   leaseMs: 10_000,
-  /** An owner that stops asking loses its place. */
+  /** An owner that has not polled Redis for this long loses its place in line. */
   patienceMs: 1_000,
-  /** Below the minute after which many proxies give up. */
+  /** The longest wait for a turn. It is below one minute, after which many proxies time out. */
   maxWaitMs: 45_000,
 };
 const askEveryMs = 20;
@@ -33,7 +34,7 @@ export class SearchTurns {
   readonly #store: Store;
   readonly #times: typeof defaultTimes;
   readonly #asking = new Turns(1);
-  /** Whether a turn runs that began without Redis. */
+  /** Whether this process is running a costly search that began while Redis was unreachable. */
   #isAloneTaken = false;
 
   constructor(store: Store, maxBytes: number, times: Partial<typeof defaultTimes> = {}) {
@@ -42,9 +43,9 @@ export class SearchTurns {
     this.#times = { ...defaultTimes, ...times };
   }
 
-  /** Waits for a turn. More than `maxBytes` means a turn alone. Throws `Failure('unavailable')`. */
+  /** Waits for a turn. A search that needs more than `maxBytes` runs alone. Throws `Failure('unavailable')`. */
   take(caller: string, bytes: number, signal: AbortSignal): Promise<Release> {
-    // Anybody can be many anonymous callers.
+    // Anonymous callers share one place in line, because one person could pose as many of them.
     const owner = caller.startsWith(anonymous) ? anonymous : caller;
     const deadlineMs = performance.now() + this.#times.maxWaitMs;
     return this.#asking.run(owner, async () => {
@@ -73,7 +74,7 @@ export class SearchTurns {
     }
   }
 
-  /** If Redis misses a renewal or the release, the turn expires. */
+  /** Renews the turn until it is released. If a renewal or the release does not reach Redis, the turn expires. */
   #hold(turn: string): Release {
     const { leaseMs } = this.#times;
     const endIn = (ms: number) => void call(this.#store, 'end_search_turn', turn, ms).catch(() => {});

@@ -31,8 +31,8 @@ const deadAfterMs = 2_000;
 /**
  * Counts the replicas that must have a write, so that no failover can lose it: all that the Sentinels would promote.
  *
- * A replica does not count while it is down, or receives a copy of all data. This is known only while a majority of the
- * Sentinels sees the primary up, and none replaces it; otherwise, all replicas count. So a primary that is cut off from
+ * A replica does not count while it is down or in a full resync. That is certain only while a majority of the Sentinels
+ * sees the primary up, and none has begun a failover; otherwise, all replicas count. So a primary that is cut off from
  * the Sentinels confirms nothing more once they have promoted another one.
  */
 export class Sentinels {
@@ -46,7 +46,7 @@ export class Sentinels {
     this.#name = name;
     this.#clients = addresses.map((address) => {
       const client = new Redis({ ...address, ...clientOptions, ...(isTls && { tls: {} }) });
-      // A Sentinel that does not answer has no vote.
+      // Errors are ignored, because `countReplicas` just leaves out a Sentinel that does not answer.
       client.on('error', () => {});
       return client;
     });
@@ -144,7 +144,10 @@ function isCandidate(replica: Report): boolean {
   return !isDown(replica) && !isOutdated && replica['slave-priority'] !== '0';
 }
 
-/** Whether a replica has no data yet, because it receives its first copy. Its former offset would still count. */
+/**
+ * Whether a replica has no data yet, as in its first sync. In a later resync, Sentinels still rank it by its old
+ * offset.
+ */
 function isEmpty(replica: Report): boolean {
   return replica['master-link-status'] !== 'ok' && replica['slave-repl-offset'] === '0';
 }

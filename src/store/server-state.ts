@@ -14,13 +14,13 @@ export interface Durability {
   readonly evictionPolicy: string;
   /** Whether Redis is in cluster mode. */
   readonly isCluster: boolean;
-  /** Undefined for any other Redis. */
+  /** The managed service that runs this Redis; undefined unless it is MemoryDB or ElastiCache. */
   readonly service: Service | undefined;
   /** Whether there is an append-only file. */
   readonly isAppendOnly: boolean;
   /** `appendfsync`; undefined if this user may not read it. */
   readonly fsync: string | undefined;
-  /** `no-appendfsync-on-rewrite`: whether Redis stops to sync while it rewrites its append-only file. */
+  /** `no-appendfsync-on-rewrite`: whether Redis skips fsync while it rewrites its append-only file. */
   readonly pausesFsync: boolean;
   /** Whether there is a `maxmemory`. */
   readonly hasMemoryLimit: boolean;
@@ -29,7 +29,7 @@ export interface Durability {
 }
 
 export interface ReplicaState extends Replicas {
-  /** `repl-backlog-size`: how far a replica may be behind before it needs a copy of all data. */
+  /** `repl-backlog-size`: how far a replica may be behind before it needs a full resync. */
   readonly backlogBytes: number;
   /** Whether there is a `min-replicas-to-write`. */
   readonly hasMinimum: boolean;

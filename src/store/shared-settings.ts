@@ -3,7 +3,7 @@ import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { setNotes } from './indexing/notes.ts';
 
-/** Settings that all processes of a store must share, by the names of their variables. */
+/** Settings that all processes of a store must share, by the names of their environment variables. */
 type SharedSettings = Readonly<Record<string, string>>;
 
 /**
@@ -33,7 +33,7 @@ export async function settingWarnings({ redis, names }: Store): Promise<string[]
   const noted = await mapRedisErrors(redis.hgetall(names.key('settings')));
   const byName = new Map<string, Map<string, string[]>>();
   for (const [role, text] of Object.entries(noted).sort()) {
-    // Only `shareSettings` writes this.
+    // The cast is safe, because only `shareSettings` writes this JSON.
     for (const [name, value] of Object.entries(JSON.parse(text) as SharedSettings)) {
       const values = byName.get(name) ?? new Map<string, string[]>();
       byName.set(name, values.set(value, [...(values.get(value) ?? []), role]));

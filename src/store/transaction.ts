@@ -6,11 +6,14 @@ import type { Store } from './connection.ts';
 import type { StatedByClient } from './feed/stream.ts';
 import { type MarketName, toField } from './markets.ts';
 
-/** For the plans of a transaction together, each with its larger version. They bound how long it blocks Redis. */
+/**
+ * Limits on the total size of a transaction's plans, which bound how long it blocks Redis. Each plan counts with its
+ * stored or its new size, whichever is larger.
+ */
 export const transactionLimits = { bytes: 2_097_152, objects: 3_000 } as const;
 
 export interface TransactionWrite extends Pick<Write, 'facts'> {
-  /** `check` writes nothing, and only requires its `base`. */
+  /** `check` writes nothing. It only requires that the plan still has the revision `base`. */
   readonly operation: 'create' | 'replace' | 'patch' | 'delete' | 'check';
   readonly plan: string;
   /** Absent for `delete` and `check`. */
@@ -28,7 +31,7 @@ export interface OptionalPlans {
 
 export interface TransactionRequest extends Omit<Write, 'plan' | 'facts'> {
   readonly statedByClient: StatedByClient & { readonly changeSet: string };
-  /** No objectId may occur in two of them. */
+  /** No objectId may occur in more than one write. */
   readonly writes: readonly TransactionWrite[];
   readonly optionalPlans: readonly OptionalPlans[];
   readonly isDryRun: boolean;
@@ -53,7 +56,7 @@ export type WriteRefusal = { readonly plan: string } & (
 export interface Accepted {
   /** Only `committed` has changed anything. `checked` is for a dry run. */
   readonly outcome: 'committed' | 'unchanged' | 'checked';
-  /** The newest of the items. */
+  /** The highest revision among the items. */
   readonly revision: string;
   readonly changeSet: string;
   readonly items: readonly {

@@ -13,7 +13,7 @@ export const keyKinds = words(`
   idempotency idempotency-keys lease leaving losses lost markets objects pauses pending plan plans positions reasons
   rebuild rebuilds rejections repair reserved settings state turns`);
 
-/** The hashes of which a backup reads single fields. Only releases up to b7f022f6 wrote `redrive`. */
+/** The known fields of the hashes that a backup reads field by field. Only releases up to b7f022f6 wrote `redrive`. */
 const hashFields = new Map([
   [
     'plan',

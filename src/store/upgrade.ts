@@ -8,14 +8,14 @@ import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
 
 /*
- * Converts a store of an earlier format; `functions/upgrade.lua` describes the steps. Every process does so when it meets
- * one: at its start, or when Redis was restored from a backup.
+ * Converts a store of an earlier format; `functions/upgrade.lua` describes the steps. Every process does so when it
+ * meets one: at its start, or when Redis was restored from a backup.
  *
  * The processes of commit 35fe549 should have stopped before. Those that still run do no harm: their library of Redis
  * functions is replaced by one that rejects all writes.
  */
 
-/** The library of commit 35fe549. Its processes do not load it again if there is one with its name. */
+/** The name of commit 35fe549's Lua library. Its processes do not reload it while a library of this name exists. */
 const formerLibrary = 'planbase_b1d75bbecad5c327';
 const rejectingLibrary = `#!lua name=${formerLibrary}
 redis.register_function('${formerLibrary}_commit', function()
@@ -61,7 +61,7 @@ async function convert(
   store: Store,
   page: '1' | '',
 ): Promise<{ readonly format: number; readonly left: number }> {
-  // The function returns these two numbers.
+  // The Lua function returns these two numbers.
   const [format, left] = (await mapRedisErrors(call(store, 'upgrade', page))) as [number, number];
   return { format, left };
 }

@@ -5,8 +5,8 @@ import { type Follower, freshMs } from './follower.ts';
 import type { Recent } from './recent.ts';
 
 /**
- * A cached plan. It consists of few heap objects, because each costs a miss of the processor's caches when one of many
- * plans is read: the revision is an inline number, and plans share the string of their organization.
+ * A cached plan. It consists of few heap objects, because with many plans, each object costs a CPU cache miss. So the
+ * revision is an unboxed number, and the organization is an interned string.
  */
 export interface CacheEntry {
   /** The body that a read returns. */
@@ -18,26 +18,32 @@ export interface CacheEntry {
 /** A read of Redis after a miss, whose result may be cached. */
 export interface Fill {
   readonly plan: string;
-  /** Whether the result may be stale: the tail has delivered a change of the plan, or the cache was cleared meanwhile. */
+  /**
+   * Whether the result may be stale: the tail has delivered a change of the plan, or the cache was cleared meanwhile.
+   */
   isStale: boolean;
 }
 
-/** Maximum number of own commits that the tail has not reached: more than the fastest writers make in a second. */
+/**
+ * Maximum size of `#ahead`, this process's commits that the tail has not read yet. Even the fastest writers commit
+ * fewer in a second.
+ */
 const maxAhead = 10_000;
-/** Maximum number of shared strings of organizations; beyond it, sharing starts again. */
+/** Maximum number of interned organization names. When the table is full, it is cleared. */
 const maxShared = 1_000;
 
 /**
- * Keeps plans in memory. The tail adds every committed plan, so even the first read of a plan can be a hit. The class
- * does no I/O and reads no clock; it follows these rules (src/store/PROTOCOL.md, "cache"):
+ * Keeps plans in memory. The tail (`tail.ts`), which follows the stream of changes, adds every committed plan, so even
+ * the first read of a plan can be a hit. The class does no I/O and reads no clock. It follows these rules
+ * (src/store/PROTOCOL.md, "Cache and feed"):
  *
  * - Only a newer revision replaces an entry.
  * - A change from the tail marks the fills of its plan as stale: their results may be older.
- * - An own commit removes its plan before its caller is answered. Until the tail has passed it, `ahead` keeps older
- *   revisions out.
+ * - A commit by this process evicts its plan before its caller is answered. Until the tail has read that commit,
+ *   `ahead` keeps older revisions out.
  * - When the cache may be wrong, after a gap or with another Redis, it is cleared, and all fills are marked as stale.
- * - An own commit that cannot be tracked, because too many are ahead or the cache was cleared since it began, raises
- *   `minRevision` instead. The cache is not used until the tail has passed it.
+ * - If `ahead` cannot track a commit, because it is full or the cache was cleared since the commit began, the commit
+ *   raises `minRevision` instead. The cache is not used until the tail has reached that revision.
  */
 export class Cache implements Follower {
   readonly #maxBytes: number;
@@ -55,7 +61,7 @@ export class Cache implements Follower {
   /** @param maxBytes 0 disables the cache */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
-    // The library rejects 0. Every plan is larger than one byte.
+    // `lru-cache` rejects a size of 0. One byte has the same effect, because no plan fits.
     this.#entries = new LRUCache({ maxSize: Math.max(maxBytes, 1) });
   }
 

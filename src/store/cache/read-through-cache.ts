@@ -6,7 +6,7 @@ import type { StoredPlan } from '../stored-plan.ts';
 import type { CacheEntry } from './cache.ts';
 import { freshMs } from './follower.ts';
 
-/** A plan, and its source. */
+/** A plan, and whether it came from the cache or from Redis. */
 export interface CachedRead extends Pick<StoredPlan, 'body' | 'revision'> {
   /** Value of `Cache-Status` (RFC 9211). */
   readonly status: string;
@@ -14,7 +14,6 @@ export interface CachedRead extends Pick<StoredPlan, 'body' | 'revision'> {
   readonly ageS?: number;
 }
 
-/** Options of a read. */
 interface ReadOptions {
   /** The result must include all changes up to this revision. */
   readonly token: string | undefined;
@@ -22,14 +21,14 @@ interface ReadOptions {
   readonly revalidate: boolean;
 }
 
-/** How long an entry counts as fresh after the tail has confirmed it, in seconds. */
+/** How long an entry counts as fresh after the cache was last known to match Redis, in seconds. */
 const lifetimeS = freshMs / 1_000;
 
 /**
  * Reads a plan from the cache if it is there and at most a second old, otherwise from Redis. If Redis is unreachable,
  * reads it from the cache anyway, marked as stale. Returns undefined if there is no plan that the caller may see.
- * Throws `Failure('unavailable')`, and `Failure('malformed-parameter')` for a token that no write has had. A cached
- * plan is returned without a promise.
+ * Throws `Failure('unavailable')`, and `Failure('malformed-parameter')` for a change token that was never issued. A
+ * cache hit is returned synchronously.
  */
 export function readThroughCache(
   store: Store,
@@ -55,8 +54,8 @@ function findEntry({ cache }: Store, caller: Caller, plan: string): CacheEntry |
 }
 
 /**
- * Returns whether the entry includes all changes up to `token`: the tail has reached it, or the revision of the plan
- * has.
+ * Returns whether the entry includes all changes up to the revision `token`. It does if the cache has followed the
+ * stream that far, or if the entry's own revision is at least as new.
  */
 function includes({ cache }: Store, entry: CacheEntry, token: string | undefined): boolean {
   if (token === undefined) return true;

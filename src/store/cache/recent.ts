@@ -25,12 +25,11 @@ export interface Recent {
   readonly sentMs: number;
 }
 
-/** Maximum number of entries to read: with changes to few plans, these might never reach `plansBytes`. */
+/** Maximum number of entries to read. If only a few plans keep changing, their size never reaches `plansBytes`. */
 const maxEntries = 100_000;
 
-/** Dependencies of `readRecent`. */
 export interface RecentDeps {
-  /** How much of the stream to read. */
+  /** Byte budget for `Recent.run`. `plansBytes` is the budget for `Recent.plans`. */
   readonly runBytes: number;
   readonly plansBytes: number;
   readonly names: Names;

@@ -1,6 +1,6 @@
 import type { ChangeEntry } from '../feed/stream.ts';
 
-/** Entries that followers must apply at once, because they may be one transaction. */
+/** Stream entries that the cache and other followers must apply together, because they may be one transaction. */
 export interface Run {
   readonly entries: ChangeEntry[];
   /** Bytes of their bodies. */

@@ -18,7 +18,8 @@ import { type Recent, type RecentDeps, readRecent } from './recent.ts';
 import { type Run, toRuns } from './runs.ts';
 
 /*
- * The loop in which an API process follows the stream of changes.
+ * The tail is the loop in which an API process reads the stream of changes, like `tail -f`. It passes each entry to its
+ * followers, such as the plan cache and the change feed. It has three states:
  *
  * lost       Nothing is known: at the start, and whenever memory may be wrong. The tail reads the end of the stream
  *            backwards and passes it to the followers, which start again from it. Then the tail is following.
@@ -36,13 +37,13 @@ import { type Run, toRuns } from './runs.ts';
  *
  * The entries of a transaction are applied in one turn of the event loop, so no request sees only some of them.
  *
- * After an unreadable entry the followers start again behind it: the entry is skipped, once.
+ * After an unreadable entry, the followers restart from the entries that come after it, so it is skipped.
  *
  * The tail gives its followers every entry once and in order until it is lost. It confirms only the time at which a
  * read was SENT, and only if it has everything up to the head that this read returned. If Redis had nothing new while
- * the read was blocked, it confirms the end of that time. So a frozen process, a half-open connection and an answer that
- * waited in a socket are not mistaken for fresh state.
- * No other process needs the tail; SIGKILL leaves nothing behind.
+ * the read was blocked, it confirms the end of that time. So a frozen process, a half-open connection and an answer
+ * that waited in a socket are not mistaken for fresh state. No other process needs the tail; SIGKILL leaves nothing
+ * behind.
  */
 
 interface TailDeps extends RecentDeps {
@@ -54,28 +55,28 @@ interface TailDeps extends RecentDeps {
 
 /** Maximum time for which a read is blocked. */
 const maxBlockMs = 700;
-/** A read must return so long before the followers are no longer fresh. */
+/** A blocking read must return at least this long before the followers' state would count as stale. */
 const marginMs = 200;
 /** If an answer takes longer, the connection is half open. */
 const answerMs = 2_000;
 const recentMs = 30_000;
-/** Pause after a read with entries, so that the next one has several. */
+/** Pause after a read that returned entries, so that the next read gets several at once. */
 const pauseMs = 10;
 
 /** Follows the stream for the followers of one process. */
 export class Tail {
   readonly #deps: TailDeps;
-  /** Undefined when lost. */
+  /** Revision of the last entry that was applied; undefined in the state "lost". */
   #position: number | undefined;
   #runId: string | undefined;
   /** The newest revision that this process has ever seen. */
   #newest = 0;
   /** How often Redis has come back without revisions that this process had seen. */
   losses = 0;
-  /** Number of the current connection, and of the last one whose Redis has been identified. */
+  /** Counts connections. `#identified` is the count at which Redis' `run_id` was last checked. */
   #connection = 1;
   #identified = 0;
-  /** The time that was confirmed last. */
+  /** The time that was last passed to the followers' `confirm`. */
   #confirmedMs = 0;
 
   constructor(deps: TailDeps) {
@@ -136,20 +137,20 @@ export class Tail {
       names.changes,
       `${from}-0`,
     );
-    // Redis runs this when the read has returned, so it holds for the time that is confirmed.
+    // Redis runs this after the blocking read, so it shows all trimming up to the time that is confirmed below.
     const first = blocking.xrange(names.changes, '-', '+', 'COUNT', 1);
     const [headText, answer, [oldest]] = await this.#inTime(Promise.all([head, read, first]));
     const answeredMs = performance.now();
     // [[stream, entries]], or null after a time-out.
     const found = (answer?.[0]?.[1] ?? []) as RawEntry[];
-    // Even if nothing is new: a former primary must not confirm that the followers are up to date.
+    // Wait for the replicas even after an empty read, or a former primary could make stale followers seem fresh.
     await this.#inTime(untilReplicated(blocking));
     const headNumber = Number(headText ?? 0);
     if (headNumber < from) return this.#lose('Redis was rewound');
     if (headNumber > from && found.length === 0) return this.#lose('the stream was emptied');
     const { readable, unreadable } = parsePrefix(found);
     const runs = toRuns(readable);
-    // A full read may end within a transaction. The next one then begins with it.
+    // A full page may end in the middle of a transaction, so leave its last run for the next read.
     if (readable.length === pageEntries && runs.length > 1) runs.pop();
     for (let rest: readonly Run[] = runs; rest.length > 0; ) {
       const page = withinBytes(rest, pageBytes);
@@ -162,14 +163,14 @@ export class Tail {
     }
     for (const follower of followers) follower.trim?.(oldest ? toRevision(oldest[0]) : this.#newest + 1);
     if (this.#position !== undefined && headNumber <= this.#position) {
-      // Redis' clock may have been set, so the time-out may have come early.
+      // If Redis' clock was adjusted, the read may have timed out early. So never confirm a time after the reply.
       this.#confirmedMs = answer === null ? Math.min(sentMs + blockMs, answeredMs) : sentMs;
       for (const follower of followers) follower.confirm(this.#confirmedMs);
     }
     if (found.length > 0) await Bun.sleep(pauseMs);
   }
 
-  /** Takes entries with their bodies. Returns false if one does not follow the position, or was trimmed meanwhile. */
+  /** Applies entries to the followers. Returns false if there is a gap before an entry, or if it was trimmed. */
   async #takeAll(runs: readonly Run[]): Promise<boolean> {
     const { blocking, names, followers } = this.#deps;
     const changes = runs.flatMap(({ entries }) => entries);
@@ -202,7 +203,7 @@ export class Tail {
   }
 
   #lose(reason: string): void {
-    // At the start, there is nothing to lose.
+    // The first connection also gets here, but has no state to drop, so it is not logged.
     if (this.#runId !== undefined)
       this.#deps.logger.info({ reason, position: this.#position }, 'cache reset');
     this.#position = undefined;
@@ -213,7 +214,7 @@ export class Tail {
   async #inTime<T>(answer: Promise<T>, timeoutMs = answerMs): Promise<T> {
     const { blocking } = this.#deps;
     const timer = setTimeout(() => {
-      // With Sentinels, ioredis 6.2.0 never connects again if it is interrupted while it does so.
+      // With Sentinels, ioredis 6.2.0 never reconnects if `disconnect` is called while it is connecting.
       if (blocking.status === 'ready') blocking.disconnect(true);
     }, timeoutMs);
     try {
@@ -224,7 +225,7 @@ export class Tail {
   }
 }
 
-/** Whether the stream has lost an entry. One that was trimmed is older than all that were read. */
+/** Whether Redis has lost the entry of `revision`. One that is older than all of `run` may just be trimmed. */
 function isMissing(revision: number, { position, run }: Recent): boolean {
   const [oldest] = run;
   if (position < revision) return true;

@@ -7,22 +7,22 @@ import { type NodeAddress, readShard, type Shard, severalShards } from './shard.
 /** The fields of `INFO`. */
 export type Info = Readonly<Record<string, string | undefined>>;
 
-/** The answer of one node. */
+/** The shard as one node reports it, and the address at which that node was asked. */
 type View = Shard & { readonly asked: NodeAddress };
 
 const answerMs = 1_000;
 const watchMs = 1_000;
-/** Twice the nodes of the largest shard on AWS. */
+/** Maximum number of node addresses to remember: twice the nodes of the largest shard on AWS. */
 const maxKnown = 12;
 
 /**
- * Opens the sockets of one connection: to the host of the URL, or, once that has turned out to be in cluster mode, to the
- * primary of its shard. `Redis.Cluster` is not used, because it sends commands again, and those without a key, such as
- * `WAIT`, `SCAN` and `FUNCTION LOAD`, to any node.
+ * Opens the sockets of one ioredis connection. It connects to the host of the URL or, if that host turns out to be in
+ * cluster mode, to the primary of its shard. `Redis.Cluster` is not used, because it resends commands, and sends those
+ * without a key, such as `WAIT`, `SCAN` and `FUNCTION LOAD`, to an arbitrary node.
  *
- * Before each socket to a cluster, it asks the host of the URL, which may be any node, and all nodes that it knows. The
- * connection becomes ready only at a primary. It ends when that fails, redirects a command, or has been replaced, or when
- * the cluster gets another shard.
+ * Before it connects to a cluster, it asks all known nodes and the host of the URL, which may be any node, for the
+ * primary. The connection becomes ready only at a primary. It is closed when that primary fails, redirects a command,
+ * or has been replaced, or when the cluster gets another shard.
  */
 export class PrimaryConnector extends AbstractConnector {
   readonly #options: RedisOptions;
@@ -50,7 +50,10 @@ export class PrimaryConnector extends AbstractConnector {
     return false;
   }
 
-  /** After a rejection, ioredis would never connect again. After a closed socket, it reports `firstError` and retries. */
+  /**
+   * Never rejects, because ioredis would then stop reconnecting. On failure it returns a closed socket, which makes
+   * ioredis report `firstError` and retry.
+   */
   override async connect(): Promise<Socket> {
     this.connecting = true;
     delete this.firstError;
@@ -68,7 +71,7 @@ export class PrimaryConnector extends AbstractConnector {
   watch(redis: Redis): void {
     const check = async () => {
       const { stream } = redis;
-      // A connection that has failed is opened again anyway.
+      // Other errors are ignored, because ioredis reopens a failed connection anyway.
       const isWrong = await this.#isReplaced(redis).catch((error) => error instanceof RefusedError);
       if (isWrong && redis.status === 'ready' && redis.stream === stream) redis.disconnect(true);
       if (redis.status !== 'end') timer.refresh();
@@ -104,14 +107,17 @@ export class PrimaryConnector extends AbstractConnector {
       .flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
       .sort((a, b) => b.epoch - a.epoch || Number(b.isHere) - Number(a.isHere));
     const errors = answers.flatMap((answer) => (answer.status === 'rejected' ? [answer.reason] : []));
-    // Only the two primaries know of a slot that is being moved.
+    // One node's report of several shards is enough: only the two primaries involved know that a slot is migrating.
     const refusal = errors.find((error) => error.message === severalShards);
     if (refusal !== undefined || newest === undefined) throw refusal ?? errors.at(-1);
     this.#learn(newest);
     return newest;
   }
 
-  /** Keeps the nodes that a list leaves out during a failover, because the next primary may be one of them. */
+  /**
+   * Remembers the shard's addresses. If some are missing, as in a failover, the known ones stay, because the next
+   * primary may be among them.
+   */
   #learn({ addresses, size }: Shard): void {
     const missing = this.#known.filter((node) => !addresses.some((each) => isSame(each, node)));
     this.#known = addresses.length < size ? [...addresses, ...missing].slice(0, maxKnown) : addresses;
@@ -129,7 +135,7 @@ export class PrimaryConnector extends AbstractConnector {
       disconnectTimeout: 0,
       retryStrategy: null,
     });
-    // The commands only say that the connection is closed.
+    // Only the `error` event has the cause of a failure. Commands just reject with "Connection is closed."
     const failed = new Promise<never>((_, reject) => client.on('error', reject));
     try {
       return { ...(await Promise.race([failed, readShard(client, asked.host)])), asked };
@@ -141,5 +147,5 @@ export class PrimaryConnector extends AbstractConnector {
 
 const isSame = (a: NodeAddress, b: NodeAddress) => a.host === b.host && a.port === b.port;
 
-/** Proxies route by the server's name, which must not be an IP address (RFC 6066, section 3). */
+/** Sets the TLS server name (SNI), by which proxies route. It must not be an IP address (RFC 6066, section 3). */
 const toTls = ({ host }: NodeAddress) => (isIP(host) ? {} : { servername: host });

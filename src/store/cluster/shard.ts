@@ -9,11 +9,11 @@ export interface NodeAddress {
 
 /** What one node of a cluster knows about its only shard. */
 export interface Shard {
-  /** Every failover increases it, so the node that reports the highest one is right. */
+  /** The primary's config epoch. Every failover raises it, so the node that reports the highest one is right. */
   readonly epoch: number;
   /** Whether the node that answered is the primary. */
   readonly isHere: boolean;
-  /** Whether that node has lost contact with another one. */
+  /** Whether the node that answered has lost contact with another node. */
   readonly isDegraded: boolean;
   /** The primary, then its replicas, under the names that they announce to clients. */
   readonly addresses: readonly NodeAddress[];
@@ -25,11 +25,14 @@ export interface Shard {
 interface ClusterNode {
   readonly flags: readonly string[];
   readonly epoch: number;
-  /** Ranges, and slots that are being moved, which are in brackets. */
+  /** The node's hash slots: ranges such as `0-16383`, and migrating slots, which are in brackets. */
   readonly slots: readonly string[];
 }
 
-/** Redis moves a slot key by key, and a function that finds only some of its keys stops halfway. */
+/**
+ * Why only one shard is allowed: Redis migrates a slot key by key, and a Lua function that finds only some of its keys
+ * stops halfway.
+ */
 export const severalShards =
   'The Redis cluster has more than one shard, and moving a slot between shards would damage the store. Use a cluster with one shard.';
 
@@ -58,12 +61,13 @@ export async function readShard(redis: Redis, askedHost: string): Promise<Shard>
 }
 
 /**
- * Counts the replicas that must have a write, so that no failover can lose it: all but those that have failed or receive
- * a copy of all data. One always counts, because a primary cannot tell whether its replicas have failed or replaced it.
+ * Counts the replicas that must have a write, so that no failover can lose it: all but those that have failed or are in
+ * a full resync. If there are replicas, at least one is required, because a primary cannot tell whether they have
+ * failed or have replaced it.
  */
 export async function countReplicas(redis: Redis): Promise<Replicas> {
   const [nodes, info] = await Promise.all([readNodes(redis), redis.info('replication')]);
-  // Just after a failover, they still name the former primary as theirs.
+  // Count replicas of any primary, because just after a failover, they still name the former one.
   const replicas = nodes.filter(({ flags }) => flags.includes('slave'));
   const formerPrimaries = nodes.filter((node) => node.flags.includes('master') && hasFailed(node));
   const copying = info.match(/^slave\d+:.*state=(?!online)/gm)?.length ?? 0;
@@ -74,7 +78,7 @@ export async function countReplicas(redis: Redis): Promise<Replicas> {
   };
 }
 
-/** Without a third node that agrees, Redis 7.0 never gets beyond `fail?`. */
+/** A suspected failure (`fail?`) counts, too, because Redis 7.0 never confirms one without a third node. */
 const hasFailed = ({ flags }: ClusterNode) => flags.includes('fail') || flags.includes('fail?');
 
 async function readNodes(redis: Redis): Promise<ClusterNode[]> {

@@ -3,7 +3,7 @@ import type { StreamEntry } from './stream.ts';
 /** Limits of one read. */
 export interface MaxRead {
   readonly changes: number;
-  /** A single change may exceed it. */
+  /** Maximum total size of the changes. The first change is returned even if it alone is larger. */
   readonly bytes: number;
 }
 
@@ -25,7 +25,7 @@ export class EntryQueue {
     return this.isEmpty ? undefined : this.#entries.at(-1);
   }
 
-  /** @param entry of a later revision than all others */
+  /** @param entry must have a higher revision than all entries in the queue */
   add(entry: StreamEntry): void {
     this.#entries.push(entry);
   }
@@ -34,7 +34,7 @@ export class EntryQueue {
     const { oldest } = this;
     if (oldest === undefined) return undefined;
     this.#first += 1;
-    // Copies fewer entries than were dropped since the last copy.
+    // Compact the array only once more than half of it is dropped, so that dropping takes amortized constant time.
     if (this.#first * 2 > this.#entries.length) {
       this.#entries = this.#entries.slice(this.#first);
       this.#first = 0;

@@ -44,7 +44,7 @@ export async function readPage(
   for (;;) {
     try {
       await untilReady(store.redis, Math.max(endsMs - performance.now(), 1));
-      // The function returns revisions and bodies in turn.
+      // The Lua function returns a flat list of alternating revisions and bodies.
       const found = (await call(store, 'page', ...args)) as string[];
       const revisions = found.filter((_, index) => index % 2 === 0);
       const bodies = found.filter((_, index) => index % 2 === 1);

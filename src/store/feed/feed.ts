@@ -18,15 +18,15 @@ export type Page =
   | (Following & { readonly kind: 'changes' })
   /** The position, or a change after it, is no longer in the stream. The feed can be followed from `oldest` on. */
   | { readonly kind: 'lost'; readonly oldest: number }
-  /** No change can have had this position yet. */
+  /** The position is higher than any revision that can have been issued so far. */
   | { readonly kind: 'future' };
 
 /** Limits of one read from Redis, which blocks it for about a millisecond. */
 const maxRead: MaxRead = { changes: 128, bytes: 262_144 };
 
 /**
- * Serves the changes that a caller may see, in order, from any position that the stream still has. The tail keeps the
- * newest changes in memory; older ones are read from Redis.
+ * Serves the changes that a caller may see, in order, from any position that the stream still has. The tail
+ * (`../cache/tail.ts`) keeps the newest changes in memory; older ones are read from Redis.
  *
  * A position is valid only if it is 0 or the revision of a change, of any organization. Each change names the one
  * before. So the changes after a valid position have no gaps and no duplicates, whichever process returned the
@@ -37,7 +37,7 @@ const maxRead: MaxRead = { changes: 128, bytes: 262_144 };
 export class Feed implements Follower {
   readonly #store: Store;
   readonly #maxBytes: number;
-  /** Undefined while the tail is lost. */
+  /** The changes in memory; undefined from a `reset` until the next `restart`. */
   #newest: NewestChanges | undefined;
   #confirmedMs = Number.NEGATIVE_INFINITY;
   readonly #subscriptions = new Set<FeedSubscription>();
@@ -52,10 +52,11 @@ export class Feed implements Follower {
   }
 
   /**
-   * Returns the next changes after the position, at most `max`. Throws `Failure('unavailable')` if only Redis has them.
+   * Returns the next changes after the position, at most `max`. Throws `Failure('unavailable')` if they are not in
+   * memory and Redis is unreachable.
    *
-   * @param isSubscribed whether the client gets later changes as they arrive. Any other one that has just written here
-   * must see its write, so memory cannot answer until the tail has it
+   * @param isSubscribed whether the client gets later changes as they arrive. Other clients must read their own writes,
+   * so Redis answers them until memory has all of this process's commits
    */
   async read(caller: Caller, position: number, max: MaxRead, isSubscribed = false): Promise<Page> {
     const isComplete = isSubscribed || this.#store.cache?.isBehind !== true;
@@ -126,7 +127,7 @@ async function readStream(store: Store, caller: Caller, position: number, max: M
     Math.min(max.changes, maxRead.changes),
     Math.min(max.bytes, maxRead.bytes),
   ];
-  // The function returns one of these three words first.
+  // The Lua function returns the kind of result first.
   const [kind, number = '', hasMore = '', ...rest] = (await mapRedisErrors(
     call(store, 'feed_page', ...args),
   )) as ['changes' | 'lost' | 'future', ...string[]];

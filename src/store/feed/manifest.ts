@@ -6,12 +6,12 @@ import { call } from '../library.ts';
 import { toCallerArgs } from '../reads.ts';
 
 /**
- * Reads the next plans that the caller may see, by revision, and the head of the stream at that moment. Throws
- * `Failure('unavailable')`.
+ * Reads the IDs and revisions of the next plans that the caller may see, in order of revision. `head` is the store's
+ * newest revision at that moment. Throws `Failure('unavailable')`.
  */
 export async function readRevisionsAfter(store: Store, caller: Caller, after: string, limit: number) {
   const answer = await mapRedisErrors(call(store, 'manifest', ...toCallerArgs(caller), after, limit));
-  // The function returns the head, and IDs and revisions in turn.
+  // The Lua function returns the head, and a flat list of alternating IDs and revisions.
   const [head, found] = answer as [string, string[]];
   const plans = inGroups(found, 2).map(([objectId = '', revision]) => ({
     objectId,

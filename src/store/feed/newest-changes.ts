@@ -6,7 +6,7 @@ import type { StreamEntry } from './stream.ts';
 export interface Following {
   /** The next changes that the caller may see, in order. */
   readonly changes: readonly StreamEntry[];
-  /** The position after them: that of the newest change if there are no more. */
+  /** The position from which to continue. Without `hasMore`, it is the newest revision of any organization. */
   readonly reached: number;
   readonly hasMore: boolean;
 }
@@ -34,7 +34,7 @@ export class NewestChanges {
     return this.#all.newest?.revision ?? this.#minRevision;
   }
 
-  /** @param entry the next one after `head` */
+  /** @param entry the stream entry that directly follows `head` */
   add(entry: StreamEntry): void {
     this.#all.add(entry);
     const own = this.#byOrg.get(entry.org) ?? new EntryQueue();

@@ -4,30 +4,33 @@ import { type Facts, parseFacts } from '../../revision-facts.ts';
 import { call } from '../library.ts';
 import { UnreadableEntryError } from './unreadable.ts';
 
-/** An entry as ioredis returns it: the id, then names and values in turn. */
+/** A stream entry as ioredis returns it: the ID, then alternating field names and values. */
 export type RawEntry = [id: string, fields: string[]];
 
-/** What a client says about its change; nobody checks it. Changes of earlier versions have none. */
+/** What a client says about its change, unverified. Changes that earlier versions of Planbase stored lack it. */
 export interface StatedByClient {
-  /** The person for whom it makes the change. */
+  /** The person for whom the client makes the change. */
   readonly onBehalfOf?: string;
   readonly reason?: string;
-  /** Here rather than beside `actor`, because processes of 1.0.0 pass on only this object whole. */
+  /**
+   * The ID that groups related writes. It is here rather than beside `actor`, because 1.0.0 passes this object on
+   * whole, but drops other properties that it does not know.
+   */
   readonly changeSet?: string;
 }
 
 /**
  * The metadata of a change: the field `change` of its entry, as JSON. It is one field because every API process reads
  * all entries, and a field for each member would be most of that cost. A body up to 2 KiB is the field `body`; a longer
- * one is stored elsewhere (`long_body` in `functions/common.lua`), so that the cost of reading the stream hardly depends
- * on the size of the plans.
+ * one is stored elsewhere (`long_body` in `functions/common.lua`), so that the cost of reading the stream hardly
+ * depends on the size of the plans.
  */
 interface ChangeMetadata {
   /** Revision of the entry before this one; `0` for the first of all. */
   readonly previous: string;
   readonly plan: string;
   readonly operation: 'create' | 'replace' | 'patch' | 'delete' | 'touch';
-  /** Empty for a touch of an unknown plan. */
+  /** The plan's organization; empty if a repair (`touch`) wrote a plan that Redis does not know. */
   readonly org: string;
   /** The subject of the token with which it was written. */
   readonly actor: string;
@@ -36,7 +39,7 @@ interface ChangeMetadata {
   readonly at: string;
   /** W3C traceparent of the request that made it. */
   readonly trace: string;
-  /** Whether a client waits until it is searchable. */
+  /** Whether a client is waiting for the change to become searchable. */
   readonly waits?: true;
   /** Bytes of the body in UTF-8; 0 if the plan was deleted. */
   readonly size: number;
@@ -61,7 +64,7 @@ export interface ChangeEntry extends ChangeMetadata {
   readonly revision: number;
   /** The body, if it is in the entry: empty for a deletion. */
   readonly inline: string | undefined;
-  /** As JSON, which most readers of the stream need not parse. */
+  /** The revision's `Facts` (src/revision-facts.ts). They stay JSON, because most readers do not need them. */
   readonly facts?: string | undefined;
 }
 
@@ -171,7 +174,7 @@ export async function readBodies(
   const wanted = entries.filter(({ inline }) => inline === undefined);
   const args = wanted.flatMap(({ revision, plan }) => [revision, plan]);
   const found = args.length === 0 ? [] : await call({ redis, names }, 'bodies', ...args);
-  // The function returns a string for each, or null.
+  // The Lua function returns each wanted body, or null if it was trimmed.
   const bodies = (found as (string | null)[]).values();
   return entries.map(({ inline }) => inline ?? bodies.next().value ?? undefined);
 }
@@ -235,7 +238,7 @@ const memberChecks: readonly (readonly [keyof ChangeMetadata, (value: unknown) =
   ['size', (value) => Number.isSafeInteger(value)],
 ];
 
-/** Compares only names: a value may look like one. */
+/** Finds a field among alternating names and values. `indexOf` could match a value that equals the name. */
 function findField(fields: readonly string[], name: string): string | undefined {
   for (let index = 0; index < fields.length; index += 2) {
     if (fields[index] === name) return fields[index + 1];
@@ -243,7 +246,7 @@ function findField(fields: readonly string[], name: string): string | undefined 
   return undefined;
 }
 
-/** Returns the `bytes` of an entry. */
+/** Estimates an entry's size in memory. */
 export function countBytes({
   plan,
   org,

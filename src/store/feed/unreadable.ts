@@ -10,7 +10,7 @@ type StreamReader = 'tail' | 'feed' | 'relay' | 'history';
  */
 export class UnreadableEntryError extends Error {
   override readonly name = 'UnreadableEntryError';
-  /** Decimal. */
+  /** The revision in decimal digits. */
   readonly revision: string;
 
   constructor(revision: string, reason: string) {

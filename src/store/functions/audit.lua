@@ -1,10 +1,10 @@
--- Reads for anti-entropy and audits, which compare Redis with the projections. Each call reads a consistent state.
+-- Reads for anti-entropy and audits, which compare Redis with the indices. Each call reads a consistent state.
 
--- Values of a plan in the answers.
+-- Number of values that plan_states returns for each plan.
 local STATE_FIELDS = 10
 
--- Returns plan, revision, body, bucket, checksum, state, org, actor, time and trace of each of the first plans: at least
--- one, and as many as fit into `bytes` of bodies.
+-- Returns a flat list with each plan's ID, revision, body, bucket, checksum, state, org, actor, time and trace. It
+-- stops before the bodies exceed `bytes`, but always includes the first plan.
 local function plan_states(plans, bytes)
   local answer = {}
   local seed = seeding()
@@ -22,8 +22,9 @@ local function plan_states(plans, bytes)
   return answer
 end
 
--- ARGV: maximum number of pending plans. Returns the live generation, the buckets with pending plans, and the hash of
--- counts and checksums; an empty list if more plans are pending, or a range must still be added to `backfill`.
+-- ARGV: maximum number of pending plans. Returns the name of the live index, the buckets with pending plans, and the
+-- hash of counts and checksums. Returns an empty list if more plans are pending, or if plans are still being added to
+-- `backfill` (see pending.lua).
 function api.drift_sums(_, args)
   if redis.call('ZCARD', PENDING) > tonumber(args[1]) or seeding() then return {} end
   local moving, seen = {}, {}
@@ -35,9 +36,9 @@ function api.drift_sums(_, args)
   return { text(redis.call('HGET', STATE, 'live')), moving, redis.call('HGETALL', BUCKETS) }
 end
 
--- ARGV: after, upTo (revisions), limit, bytes, then buckets, or none for all. Reads the next existing plans by revision,
--- above `after` and up to `upTo`. Returns the last revision that was read, then the plans of these buckets as plan_states
--- does; an empty list at the end.
+-- ARGV: after, upTo (revisions), limit, bytes, then buckets, or none for all. Reads the next existing plans by
+-- revision, above `after` and up to `upTo`. Returns the last revision that was read, then the plans of these buckets as
+-- plan_states does; an empty list at the end.
 function api.audit_page(_, args)
   local wanted = {}
   for i = 5, #args do wanted[tonumber(args[i])] = true end
@@ -57,7 +58,7 @@ function api.audit_page(_, args)
   return { digits(tonumber(reached)), unpack(states) }
 end
 
--- ARGV: bytes, plans. Returns the first of these plans as plan_states does.
+-- ARGV: bytes, plans. Returns plan_states for as many of these plans as fit into `bytes`.
 function api.audit_plans(_, args)
   local plans = { unpack(args, 2) }
   return plan_states(plans, tonumber(args[1]))

@@ -1,12 +1,14 @@
--- Work that consumers find without a message, so that searches do not depend on the broker. A consumer claims some plans
--- for a limited time, and writes them. If it dies, its claims expire and others take the plans.
+-- Work that consumers find without a message, so that searches do not depend on the broker. A consumer claims (leases)
+-- some plans for a limited time, and indexes them. If it dies, its claims expire and others take the plans. A claim is
+-- identified by the time at which it expires, in microseconds.
 --
 -- Overdue plans are those that stay pending: a message was lost, or is held by a process that does not work.
 
--- Claims of a plan that may expire before the plan counts as failed: it seems to crash every consumer.
+-- Once this many claims on a plan have expired, it counts as failed, because it seems to crash every consumer.
 local MAX_EXPIRED = 10
 
--- Claims a plan whose former claim has expired, or ends later than any claim can. Returns nil if there is none.
+-- Claims a plan whose previous claim has expired. A claim that ends more than `max_claim_us` from now was made before
+-- the clock was set back, and counts as expired. Returns nil if there is no such plan.
 local function claim_expired(now, claim, max_claim_us)
   for _, key in ipairs({ CLAIMS, BACKFILL }) do
     if max_claim_us then correct_times(key, now + max_claim_us, now) end
@@ -23,7 +25,8 @@ local function backlog_key()
   return ROOT .. 'lease:backlog'
 end
 
--- ARGV: revision, milliseconds. Notes for that long that a consumer has reached this revision in its messages.
+-- ARGV: revision, milliseconds. Records that a consumer has reached this revision in its backlog of messages. The
+-- report expires after the given time.
 function api.report_backlog(_, args)
   local key, now = backlog_key(), now_us()
   redis.call('ZREMRANGEBYSCORE', key, '-inf', digits(now))
@@ -65,15 +68,16 @@ local function claim_overdue(plans, limit, age_us, now, claim, backlog)
   return count > limit
 end
 
--- Ends the refill of a lost index once no plan is in doubt, so that later repairs do not interrupt searches.
+-- Clears `refilling` once the replacement of a lost index has every plan. A pending score of 0 means that a plan may be
+-- missing, but later repairs also use that score, and must not interrupt searches.
 local function end_refill_if_done()
   local state = redis.call('HMGET', STATE, 'refilling', 'seedDoubts')
   if state[1] and not state[2] and redis.call('ZCOUNT', PENDING, 0, 0) == 0 then redis.call('HDEL', STATE, 'refilling') end
 end
 
--- ARGV: limit, claimUs, ageUs, the longest claimUs of any consumer (or empty), the limit for overdue plans, then plan and
--- claim of plans that the caller gives back. Claims plans that must be written: requested ones, those of `backfill`, and
--- overdue ones. A plan whose claim has expired is claimed alone, because it may crash its consumer.
+-- ARGV: limit, claimUs, ageUs, the longest claimUs of any consumer (or empty), the limit for overdue plans, then plan
+-- and claim of plans that the caller gives back. Claims plans that must be written: requested ones, those of
+-- `backfill`, and overdue ones. A plan whose claim has expired is claimed alone, because it may crash its consumer.
 -- Returns the claim, the microseconds until more may be due, the number of overdue plans, and the plans.
 function api.claim(_, args)
   local limit, age_us, now = tonumber(args[1]), tonumber(args[3]), now_us()

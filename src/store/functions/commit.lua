@@ -64,7 +64,7 @@ do
     return gone, added
   end
 
-  -- Returns how many of these objects are leaving the plan since a revision above `after`.
+  -- Counts how many of `objects` were removed from the plan by a revision above `after`. `key` is its leaving_key.
   local function count_leaving(key, objects, after)
     local count = 0
     for from = 1, #objects, 1000 do
@@ -77,8 +77,8 @@ do
   end
 
   -- Returns whether the plan would stay within MAX_LEAVING. Notes in the change how many objects are `leaving` already,
-  -- and how many of them its write forgets (`pruned`): old removals, and as many others as are needed to make room. Only
-  -- searchable ones can be forgotten, and none while the plan is pending or failed.
+  -- and how many of them its write forgets (`pruned`): old removals, and as many others as are needed to make room.
+  -- Only searchable ones can be forgotten, and none while the plan is pending or failed.
   local function may_leave(change, seed)
     local before, key = change.before, leaving_key(change.plan)
     local size, searchable, pruned = redis.call('ZCARD', key), 0, 0
@@ -136,17 +136,19 @@ do
     if #body > MAX_INLINE_BYTES and entry_of(before.revision) then redis.call('SET', body_key(before.revision), body) end
   end
 
-  -- Returns the facts of a change as JSON (src/revision-facts.ts), with its base. A restore keeps those of the backup.
+  -- Returns the facts of a change as JSON (src/revision-facts.ts), and adds `base`, the plan's previous revision. A
+  -- restored change keeps the facts from its backup.
   local function facts_of(change, before)
     if change.is_restored then return change.facts or '{}' end
     local base = before.org == change.org and before.revision or '0'
     return '{"base":' .. base .. (change.facts and ',' .. string.sub(change.facts, 2) or '}')
   end
 
-  -- Writes a change: {plan, body, org, objects (separated by newlines), count, actor, statedByClient?, trace, operation,
-  -- now (µs), facts?, waits?, above?, is_restored?, is_trimmed?, leaving?, pruned?}. `before` comes from read_plan, `state`
-  -- from read_state, and must be saved afterwards; `gone` and `added` are the objects that differ. Returns the new
-  -- revision. `is_trimmed`: the stream has had the change.
+  -- Writes a change: {plan, body, org, objects (separated by newlines), count, actor, statedByClient?, trace,
+  -- operation, now (µs), facts?, waits?, above?, is_restored?, is_trimmed?, leaving?, pruned?}. `before` comes from
+  -- read_plan. `state` comes from read_state, and must be saved afterwards. `gone` and `added` are the objects that
+  -- differ. Returns the new revision. With `is_trimmed`, a restore stores only the plan, and adds no entry to the
+  -- stream.
   local function write(change, before, state, gone, added)
     local plan, body, org, now, seed = change.plan, change.body, change.org, change.now, state.seed
     local key, leaving = plan_key(plan), leaving_key(plan)
@@ -191,8 +193,8 @@ do
 
     local waiting = before.org and before.org ~= org and redis.call('ZSCORE', PENDING, plan)
     if waiting then
-      -- Searches of the former organization may still show the plan that it has deleted, so its waits must continue,
-      -- too.
+      -- Another organization has deleted a plan with this ID, and its searches may still show that plan. So the plan
+      -- stays pending for that organization, too, whose clients may be waiting for the deletion.
       set_pending(plan, org, 'NX', waiting)
       local former = text(redis.call('HGET', key, 'formerOrgs'))
       if not string.find('\n' .. former, '\n' .. before.org .. '\n', 1, true) then
@@ -265,7 +267,8 @@ do
     if request.tight and growth > 0 then return { outcome = 'full', bound = 'memory' } end
   end
 
-  -- Returns the outcome if an object is not available, or cannot leave. Notes in the request which are `gone` and `added`.
+  -- Returns the outcome if an added objectId is taken, or if the removed ones would exceed MAX_LEAVING. Stores the
+  -- removed and added objects in the request, as `gone` and `added`.
   local function check_objects(request, state)
     request.gone, request.added = difference(request.before.objects, request.objects)
     local clashes = find_clashes(request, request.added, request.plan)
@@ -291,7 +294,7 @@ do
     local refused = check_preconditions(request, before.revision)
     if refused then return refused end
     if request.base and request.base ~= before.revision then return { outcome = 'base-changed' } end
-    -- The API sends a `check` when it has refused a change. It reports its reason only if the preconditions hold.
+    -- The API sends a `check` before it reports an invalid change, because a failed precondition takes precedence.
     if request.operation == 'check' then return { outcome = 'checked' } end
     if not visible_to(request.caller, request.org) then return { outcome = 'foreign-org' } end
     if request.org ~= before.org then return { outcome = 'org-changed' } end
@@ -350,7 +353,7 @@ do
   local function replay(stored, request)
     if not stored then return nil end
     local first = cjson.decode(stored)
-    -- Format 1 also stored rejections, which count as unused keys.
+    -- Store format 1 (see upgrade.lua) also kept the answers of rejected requests. Their keys count as unused.
     if first.answer.outcome ~= 'committed' and first.answer.outcome ~= 'unchanged' then return nil end
     if first.fingerprint == request.idempotency.fingerprint then
       first.answer.replayed = true
@@ -360,7 +363,7 @@ do
     return is_reused and cjson.encode({ outcome = 'idempotency-key-reused' }) or nil
   end
 
-  -- Stores the result of a successful request for a day. It replaces that of another change with the same key.
+  -- Stores the result of a successful request for a day, in place of any earlier result with the same key.
   local function keep_answer(idempotency, decided, now)
     local keys = ROOT .. 'idempotency-keys:' .. idempotency.owner
     local now_s = math.floor(now / 1000000)
@@ -376,7 +379,8 @@ do
     end
   end
 
-  -- Runs `run(request, state)`, unless the request has been answered before or is too late. Returns JSON with an `outcome`.
+  -- Runs `run(request, state)`, unless the request has been answered before or is too late. Returns JSON with an
+  -- `outcome`.
   local function at_most_once(request, state, run)
     local now = request.now
     local done_key, idempotency = ROOT .. 'commit:' .. request.id, request.idempotency
@@ -442,8 +446,9 @@ do
     return '[' .. table.concat(answers, ',') .. ']'
   end
 
-  -- Writes a plan's body again, or its deletion. Returns the new revision; an empty string if the plan no longer has the
-  -- revision `seen`. `change` has the plan, and what differs from a repair.
+  -- Commits a plan's current body, or its deletion, under a new revision, and returns that revision. Returns an empty
+  -- string if the plan no longer has the revision `seen`. `change` names the plan, and may override the stored org and
+  -- actor, and the operation `touch`.
   local function write_again(change, seen, state)
     local before = read_plan(change.plan)
     if (before.revision or '0') ~= seen then return '' end
@@ -457,13 +462,13 @@ do
     return revision
   end
 
-  -- ARGV: plan, its revision when it was read, a version in the index. Writes it again under a revision above both.
+  -- ARGV: plan, its revision when it was read, a version in the index. Recommits the plan at a revision above both.
   function api.touch(_, args)
     return write_again({ plan = args[1], above = tonumber(args[3]) }, args[2], read_state())
   end
 
-  -- ARGV: plan, its revision when it was read, organization, reason, limit of the stream in bytes. Writes it again with
-  -- that reason, as a deletion if it does not exist. Returns `full` if the stream is.
+  -- ARGV: plan, its revision when it was read, organization, reason, limit of the stream in bytes. Recommits the plan
+  -- with that reason, or commits a deletion if it does not exist. Returns `full` if the stream has no room.
   function api.confirm_plan(_, args)
     local change, state = { plan = args[1], statedByClient = { reason = args[4] } }, read_state()
     if check_room({ streamBytes = tonumber(args[5]) }, state, args[3], 0, 0) then return 'full' end
@@ -472,8 +477,8 @@ do
   end
 
   -- Writes a revision from a backup with its former number and time, unless the store has it already: {plan, revision,
-  -- body, org, objects, count, actor, statedByClient?, facts?, trace, operation, at (ms), is_trimmed?}. The search index
-  -- will be a new one, so no removed object can be in it.
+  -- body, org, objects, count, actor, statedByClient?, facts?, trace, operation, at (ms), is_trimmed?}. The search
+  -- index will be a new one, so no removed object can be in it.
   function restore_revision(change)
     local before, state = read_plan(change.plan), read_state()
     local newest = state.head

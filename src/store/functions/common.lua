@@ -21,12 +21,12 @@ local PENDING         -- sorted set: plan -> oldest revision that is not searcha
 local FAILED          -- hash: rejected plan -> JSON with revision, reason, and its former score in PENDING
 local REPAIR          -- hash: plan -> token of the requested repair
 local BACKFILL        -- sorted set: plan that a new generation may lack -> end of the claim on it, or 0
-local CLAIMS          -- sorted set: other plan that must be written, changed or not -> the same
+local CLAIMS          -- sorted set: other plan that must be written, changed or not -> end of its claim, or 0
 local EXPIRED         -- hash: plan -> how many claims on it have expired in succession
 local LEAVING         -- sorted set: deleted plan, or one with removed objects -> when to check it
 local PENDING_HISTORY -- sorted set: revisions that the history lacks
 local FAILED_HISTORY  -- sorted set: revisions that the history has rejected
-local REASONS_HISTORY -- hash: such a revision -> reason
+local REASONS_HISTORY -- hash: revision in FAILED_HISTORY -> reason
 local TURNS_HISTORY   -- sorted set: organization -> when its turn begins, or when the claim on it ends
 local AWAITED_HISTORY -- sorted set: has a member while a client waits for a pending revision
 local BUCKETS         -- hash: number and checksums of the documents that the index should have
@@ -36,7 +36,7 @@ local REBUILDS        -- sorted set: the newest rebuilds
 local LOST            -- set: lost generations, whose indices must be removed
 local DEAD_LETTERS    -- sorted set: dead letter -> number
 
--- Sets the keys to those of the store with this key `state`.
+-- Derives all key names above from `state`, the name of a store's state key, such as `{planbase}:state`.
 local function use_keys(state)
   if state == STATE then return end
   STATE = state
@@ -72,8 +72,8 @@ end
 -- of their own, so that reading the stream is cheap even if the plans are large.
 local MAX_INLINE_BYTES = 2048
 
--- String: a longer body of a change, kept as long as its entry. The newest change of a plan needs none, because the plan
--- has the body. A store of SHARED_FORMAT has all of them.
+-- String: a change's body above MAX_INLINE_BYTES, kept as long as its stream entry. A plan's newest change needs no
+-- such key, because the plan has the body, but gets one anyway in a store of SHARED_FORMAT.
 local function body_key(revision)
   return ROOT .. 'body:' .. revision
 end
@@ -106,12 +106,12 @@ local function now_us()
   return tonumber(time[1]) * 1000000 + tonumber(time[2])
 end
 
--- Maximum number of times that one call of correct_times changes.
+-- Maximum number of timestamps that one call of correct_times changes.
 local CORRECTED_PAGE = 500
 
--- Corrects times that were stored while Redis' clock was ahead, so that nothing waits until it reaches them again. In a
--- sorted set whose scores cannot be after `latest` by the present clock, it replaces such scores with `corrected`.
--- Returns their members.
+-- Corrects timestamps that were stored before Redis' clock was set back, so that nothing waits for the clock to catch
+-- up. In the sorted set `key`, each score above `latest`, the highest that the current clock allows, becomes
+-- `corrected`. Returns the members that were changed.
 local function correct_times(key, latest, corrected)
   local members = redis.call('ZRANGE', key, '(' .. digits(latest), '+inf', 'BYSCORE', 'LIMIT', 0, CORRECTED_PAGE)
   for _, member in ipairs(members) do redis.call('ZADD', key, digits(corrected), member) end
@@ -128,8 +128,8 @@ end
 local FORMAT = @format@
 local SHARED_FORMAT = @shared_format@
 
--- Returns the format of the store. Commits 35fe549 and 91b6455 did not store it; only the latter has
--- stored `born`.
+-- Returns the format of the store. The builds 35fe549 (format 1) and 91b6455 (format 2) did not record their format.
+-- They are told apart by the field `born`, which only 91b6455 wrote.
 local function format_of_store()
   local format = redis.call('HGET', STATE, 'format')
   if format then return tonumber(format) end
@@ -138,14 +138,15 @@ local function format_of_store()
   return state[2] and 2 or 1
 end
 
--- Whether each longer body in the stream must have a key, because processes of earlier versions may read it.
+-- Whether every body above MAX_INLINE_BYTES needs a body_key, because earlier versions may look for it there.
 local has_all_bodies
 
 local function use_format(format)
   has_all_bodies = format == SHARED_FORMAT
 end
 
--- Stores the first number of this Redis, and the format. Lower numbers come from an earlier Redis whose data was lost.
+-- When the store issues its first sequence number, records it as `born`, along with the format. Lower numbers come from
+-- an earlier Redis whose data was lost.
 local function note_birth(last, number)
   if not last then redis.call('HSET', STATE, 'born', number, 'format', FORMAT) end
 end
@@ -211,7 +212,7 @@ local function revision_of(id)
   return string.match(id, '^%d+')
 end
 
--- Returns a longer body that the stream has; false if its entry was removed.
+-- Returns a change's body that is too long to be inside its stream entry; false if it has been trimmed.
 local function long_body(revision, plan)
   local key = plan_key(plan)
   if redis.call('HGET', key, 'revision') == revision then return redis.call('HGET', key, 'body') end

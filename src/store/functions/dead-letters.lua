@@ -14,7 +14,7 @@ local function remove_dead_letter(id)
   if not fields[1] then return 0 end
   redis.call('ZREM', DEAD_LETTERS, id)
   redis.call('ZREM', dead_letters_of(fields[1]), id)
-  -- Letters that an earlier version was about to publish again.
+  -- Earlier versions kept the letters that were waiting for a redrive in this set.
   redis.call('ZREM', DEAD_LETTERS .. ':redrive', id)
   redis.call('HINCRBY', STATE, 'deadLetterBytes', -fields[2])
   redis.call('DEL', key)
@@ -31,7 +31,7 @@ local function add_dead_letter(id, queue, plan, revision, summary, message, byte
   redis.call('HINCRBY', STATE, 'deadLetterBytes', bytes)
 end
 
--- Other fields and keys take a few hundred bytes.
+-- Estimates a letter's memory. The constant stands for its other fields and keys.
 local function dead_letter_bytes(summary, message)
   return #summary + #message + 512
 end
@@ -50,9 +50,10 @@ function api.store_dead_letter(_, args)
   return 'stored'
 end
 
--- ARGV: revision, reason, plan, then id, summary and message of its dead letter. Moves a revision from pending to failed,
--- and stores the letter. Does nothing if it is not pending, because the history has it already. A failed revision stays
--- in the stream, whose size thereby limits these letters, and a later mark ends the failure.
+-- ARGV: revision, reason, plan, then id, summary and message of its dead letter. Moves a revision from pending to
+-- failed, and stores the letter. Does nothing if it is not pending, because the history has it already. These letters
+-- need no limit of their own, because each failed revision stays in the stream, whose size is limited. If the revision
+-- is stored later, mark_history clears the failure.
 function api.fail_history(_, args)
   local revision, reason, plan, id, summary, message = unpack(args, 1, 6)
   if redis.call('ZREM', PENDING_HISTORY, revision) == 0 then return 0 end
@@ -64,8 +65,8 @@ function api.fail_history(_, args)
   return 1
 end
 
--- ARGV: queue or empty, number from which to continue, limit. Returns number and summary of each letter, in the order in
--- which they were stored.
+-- ARGV: queue or empty, number from which to continue, limit. Returns number and summary of each letter, in the order
+-- in which they were stored.
 function api.list_dead_letters(_, args)
   local found = redis.call('ZRANGE', dead_letters_of(args[1]), '(' .. args[2], '+inf', 'BYSCORE', 'LIMIT', 0, args[3])
   local answer = {}
@@ -75,8 +76,8 @@ function api.list_dead_letters(_, args)
   return answer
 end
 
--- Stores a dead letter for a plan that was claimed, because there is no message that could become one. It always finds
--- room: a plan has at most one for each revision.
+-- Stores a dead letter for a plan that a consumer took by a claim (claims.lua), so that RabbitMQ has no message to
+-- dead-letter. The limits on letters do not apply, because a plan has at most one for each revision.
 local function store_rejection(plan, revision, reason, attempts)
   local id = string.sub(redis.sha1hex(plan .. '\n' .. revision), 1, 32)
   local now = math.floor(now_us() / 1000)

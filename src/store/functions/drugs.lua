@@ -1,12 +1,12 @@
--- Drug lists and drug names. Like declarations, they are not in the stream of changes, and a write raises the
--- organization's number in `markets`.
+-- Drug lists and drug names. Like market declarations (markets.lua), they are not in the stream of changes. Instead,
+-- each write raises the organization's sequence number in the hash `markets`.
 --
 -- `drugs:<org>`  hash: <state>:<year>:<insurer> -> the insurer's lists as JSON; `names` -> the names as JSON
 
 do
   local MAX_FIELDS = 5000
   local MAX_BYTES = 256 * 1024 * 1024
-  -- A quote loads a whole market.
+  -- One market (a state and year) has lower limits, because a quote loads all of its lists.
   local MAX_MARKET_FIELDS = 100
   local MAX_MARKET_BYTES = 16 * 1024 * 1024
 

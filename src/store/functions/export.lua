@@ -17,8 +17,8 @@ function api.page(_, args)
   return answer
 end
 
--- ARGV: org, all ('1' or empty), after (a revision), plans. Returns the head, then the id and the revision of the next
--- plans that the caller may see.
+-- ARGV: org, all ('1' or empty), after (a revision), maximum number of plans. Returns the store's newest revision, then
+-- the id and the revision of the next plans that the caller may see.
 function api.manifest(_, args)
   local plans = args[2] == '1' and PLANS or plans_of(args[1])
   local found = redis.call('ZRANGEBYSCORE', plans, '(' .. args[3], '+inf', 'WITHSCORES', 'LIMIT', 0, args[4])

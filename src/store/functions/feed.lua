@@ -1,8 +1,8 @@
--- Reads for the change feed. They cost only what the caller may see, no matter how much others have written.
+-- Reads for the change feed. Their cost depends only on the changes that the caller may see, not on other writes.
 
 do
-  -- Returns the newest revision of the stream if no change after the position is missing: the position is that of a
-  -- change in the stream, or the last one before them. Otherwise returns nil, and a response with the reason.
+  -- Returns the stream's newest revision if no change after `position` is missing. That holds if `position` is the
+  -- revision of an entry, or directly precedes the oldest entry. Otherwise returns nil, and a response with the reason.
   local function head_for(position)
     local state = redis.call('HMGET', STATE, 'head', 'number')
     local head = state[1] or '0'
@@ -11,8 +11,8 @@ do
     if at and (revision_of(at[1]) == position or change_of(at).previous == position) then
       return head
     end
-    -- Revisions follow the clock, so a position above both the clock and the last number was never assigned. A lower one
-    -- may have been, before Redis lost its last writes.
+    -- Revisions follow the clock, so a position above both the clock and the last number was never assigned. A lower
+    -- one may have been, before Redis lost its last writes.
     if tonumber(position) > math.max(tonumber(state[2] or '0'), now_us()) then return nil, { 'future' } end
     local oldest = entry('XRANGE', '-', '+')
     return nil, { 'lost', oldest and (change_of(oldest).previous or revision_of(oldest[1])) or head }
@@ -30,9 +30,9 @@ do
     return entries
   end
 
-  -- ARGV: org, all ('1' or empty), position, changes, bytes, and optionally `facts` to get those after each body. Reads the
-  -- next changes that the caller may see, including unreadable ones: at most `changes`, and at most `bytes` unless it is
-  -- one. Returns one of:
+  -- ARGV: org, all ('1' or empty), position, changes, bytes, and optionally `facts` to get each change's facts after
+  -- its body. Reads the next changes that the caller may see, including unreadable ones: at most `changes`, and at most
+  -- `bytes`, which only a single change may exceed. Returns one of:
   --   `changes`, the new position, '1' if there are more, then revision, change and body (empty for a deletion) of each
   --   `lost`, the oldest position from which all changes are available
   --   `future`, if the position was never assigned

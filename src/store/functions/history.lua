@@ -1,9 +1,10 @@
--- The history's work: consumers claim organizations with pending revisions in turn, so that the backlog of one delays no
--- other. While an organization is claimed, its score in TURNS_HISTORY is the end of the claim in microseconds.
+-- The work queue of the history index. Consumers claim (lease) the organizations with pending revisions round-robin, so
+-- that one organization's backlog delays no other. While an organization is claimed, its score in TURNS_HISTORY is the
+-- time at which the claim expires, in microseconds.
 
 local HISTORY_PAGE = 500
 
--- Ends the failure of a revision. Returns whether there was one.
+-- Removes a revision from the failed ones. Returns whether it was among them.
 local function clear_failed_history(revision)
   redis.call('HDEL', REASONS_HISTORY, revision)
   return redis.call('ZREM', FAILED_HISTORY, revision) == 1
@@ -20,8 +21,8 @@ local function retry_failed_history_page()
   if #failed < HISTORY_PAGE then redis.call('HDEL', STATE, 'retryHistory') end
 end
 
--- Makes failed revisions pending again, because the index of the history has changed or former queues are gone. The
--- next claims continue where this call ends.
+-- Makes failed revisions pending again, because the history index has changed or an earlier version's retry queues are
+-- gone. This call handles one page, and each later claim_history handles the next.
 local function retry_failed_history()
   redis.call('HSET', STATE, 'retryHistory', '1')
   retry_failed_history_page()
@@ -50,7 +51,7 @@ function api.claim_history(_, args)
   retry_failed_history_page()
   local oldest = redis.call('ZRANGE', PENDING_HISTORY, 0, 0)[1]
   if oldest then
-    -- Commits of earlier versions give no turns.
+    -- Earlier versions do not add the organization to TURNS_HISTORY when they commit, so do that here.
     local found = entry_of(oldest)
     set_pending_history(oldest, found and change_of(found).org or '')
   end
@@ -73,7 +74,7 @@ function api.claim_history(_, args)
         answer[#answer + 1] = found
         own_bytes, bytes, left = own_bytes - #body, bytes - #body, left - 1
       else
-        -- The stream drops only what the history has.
+        -- The entry was trimmed, which happens only after the history has stored it.
         redis.call('ZREM', PENDING_HISTORY, revision)
       end
     end
@@ -86,8 +87,9 @@ function api.claim_history(_, args)
   return answer
 end
 
--- ARGV: epoch of the history before the write, claim (or empty), then revision and organization (or empty) of each stored
--- revision. Marks them as stored, unless the epoch has changed, because their index may be lost. Then ends the claim.
+-- ARGV: epoch of the history before the write, claim (or empty), then revision and organization (or empty) of each
+-- stored revision. Marks them as stored, unless the epoch has changed, because their index may be lost. Then ends the
+-- claim.
 function api.mark_history(_, args)
   local epoch, claim = table.remove(args, 1), table.remove(args, 1)
   if epoch == text(redis.call('HGET', STATE, 'historyEpoch')) then
@@ -125,7 +127,8 @@ function api.may_have_rejected(_, args)
   return 0
 end
 
--- ARGV: a time in milliseconds, or none for now. Notes that change sets that began until then may have lost writes.
+-- ARGV: a time in milliseconds, or none for now. Records a gap in the history: it may lack writes of change sets that
+-- began up to that time.
 function api.note_gap(_, args)
   local at = math.min(tonumber(args[1] or '') or math.huge, tonumber(now_ms()))
   if at > tonumber(redis.call('HGET', STATE, 'historyGapAt') or '0') then
@@ -133,7 +136,7 @@ function api.note_gap(_, args)
   end
 end
 
--- Returns that time. A rejected revision is missing, too, until it is redriven.
+-- Returns the time that note_gap has recorded. While any revision is rejected, and thus missing, returns now.
 function api.read_gap()
   if redis.call('EXISTS', FAILED_HISTORY) == 1 then return now_ms() end
   return redis.call('HGET', STATE, 'historyGapAt')

@@ -2,11 +2,11 @@
 -- the same name. It uses these fields of `state`:
 --
 --   liveUuid       UUID of the live index; absent until a process has read it, `new` until the index is created
---   replacement    number of the last live generation that began empty although there were plans
---   refilling      set until that generation has all plans; meanwhile, a pending plan with score 0 may be missing from it
+--   replacement    number of the last live index that began empty although there were plans
+--   refilling      set until that index has all plans; meanwhile, a pending plan with score 0 may be missing from it
 --   historyUuid    UUID of the index of the history; absent until a process has read it
 --   historyEpoch   changes with each new index of the history
---   historyFrom    how far the stream was made pending for a new index of the history; absent when that is complete
+--   historyFrom    revision up to which the stream was requeued for a new history index; absent when that is complete
 --   historyLostAt  time of the last loss of the history
 --   historyBefore  the first revision that was not lost
 
@@ -58,8 +58,8 @@ function api.replace_live_index(_, args)
 end
 
 -- ARGV: known UUID of the history's index, its new UUID. Stores the new UUID, and starts to make the whole stream
--- pending again, because marked revisions may be in an earlier index only. Returns 0 if the state has changed
--- meanwhile.
+-- pending again, because revisions that count as stored may be only in the old index. Returns 0 if the state has
+-- changed meanwhile.
 function api.note_history_index(_, args)
   if text(redis.call('HGET', STATE, 'historyUuid')) ~= args[1] then return 0 end
   redis.call('HSET', STATE, 'historyUuid', args[2], 'historyEpoch', digits(next_number()), 'historyFrom', '0')

@@ -90,9 +90,9 @@ function api.retire(_, args)
   return retired
 end
 
--- ARGV: group, limit. A change that a relay has received while the clock was ahead has an idle time of 0 until the clock
--- is there again, so no other relay would take it over, and the stream could not be trimmed. Claiming it for the same
--- relay makes its idle time count from now. For a change that was really just received, that makes no difference.
+-- ARGV: group, limit. After the clock was set back, an unacknowledged change has an idle time of 0 until the clock
+-- catches up. No other relay would take it over, and the stream could not be trimmed. Claiming it for the same relay
+-- makes its idle time count from now. For a change that was really just received, that makes no difference.
 function api.correct_idle_times(_, args)
   local group = args[1]
   for _, held in ipairs(redis.call('XPENDING', CHANGES, group, '-', '+', args[2])) do
@@ -101,7 +101,7 @@ function api.correct_idle_times(_, args)
   end
 end
 
--- The highest LEASE_MS, which stands in for the duration that versions up to 1.3.0 do not store with a lease.
+-- The highest allowed LEASE_MS. It is assumed for leases of 1.3.0 and earlier, which do not store their duration.
 local MAX_LEASE_MS = 600000
 
 -- ARGV: name, holder, milliseconds. Takes or renews a lease. Returns 0 if another holder has it.
@@ -118,11 +118,11 @@ function api.lease(_, args)
   return 1
 end
 
--- Maximum number of removals that one call of forget deletes.
+-- Maximum number of records of removed objects that one call of api.forget deletes.
 local FORGET_PAGE = 5000
 
--- Deletes up to `budget` removals of a plan that are searchable and older than `before`. Returns their number, and the
--- revision of the oldest remaining one.
+-- Deletes up to `budget` records of objects that were removed from a plan, if searches reflect the removal and it is
+-- older than `before`. Returns their number, and the revision of the oldest remaining removal.
 local function forget_leaving(plan, searchable, before, budget)
   local key = leaving_key(plan)
   local count = redis.call('ZCOUNT', key, '-inf', digits(math.min(searchable, before)))
@@ -179,7 +179,7 @@ function api.ensure_group(_, args)
   if not created.err then return 1 end
   if not string.find(created.err, 'BUSYGROUP') then return created end
   -- After a restart, Redis counts entries as unread that the group read after the last rewrite of the append-only file.
-  -- It counts again when it is told the position.
+  -- Setting the group's position to its current value makes Redis count them again.
   for _, info in ipairs(redis.call('XINFO', 'GROUPS', CHANGES)) do
     local fields = to_table(info)
     if fields.name == args[1] then redis.call('XGROUP', 'SETID', CHANGES, args[1], fields['last-delivered-id']) end

@@ -1,6 +1,6 @@
 -- What organizations declare about their markets. Declarations are not plans, so they are not in the stream of changes.
 --
--- `markets`        hash: organization -> number of its last declaration
+-- `markets`        hash: organization -> sequence number of its last declaration
 -- `markets:<org>`  hash: <state>:<year>:<part> -> the part as JSON
 
 -- What a transaction needs to update declarations.
@@ -16,8 +16,8 @@ do
     return ROOT .. 'markets:' .. org
   end
 
-  -- `parts` has the JSON of each field; `[]` removes one. Returns whether the organization would stay within its limits,
-  -- and whether its declarations would grow.
+  -- `parts` has the JSON of each field; `[]` removes one. Returns whether the organization would stay within its
+  -- limits, and whether its declarations would grow.
   local function measure(org, parts)
     local key = markets_of(org)
     local sizes, count, bytes, before = {}, 0, 0, 0
@@ -46,8 +46,8 @@ do
     return kept
   end
 
-  -- Returns the parts that add ids to the lists in these fields; nil if they would exceed a limit. MAX_OPTIONAL holds for
-  -- these lists together, which bounds the work.
+  -- `additions` maps fields to plan IDs. Returns each field's list of optional plans with those IDs added, as JSON; nil
+  -- if that would exceed a limit. MAX_OPTIONAL applies to these lists together, which bounds the work.
   function declarations.with_optional(org, additions)
     local parts, count = {}, 0
     for field, ids in pairs(additions) do
@@ -60,9 +60,9 @@ do
     return (count == 0 or measure(org, parts)) and parts or nil
   end
 
-  -- ARGV: org, '1' if memory is tight (or empty), the field of the market's optional plans, the ids that leave that list
-  -- as JSON, then the field and JSON of each part. Returns the number of the write; or, without writing, `limit` if the
-  -- organization would exceed its limits, and `memory` if its declarations would grow while memory is tight.
+  -- ARGV: org, '1' if memory is tight (or empty), the field of the market's optional plans, the ids that leave that
+  -- list as JSON, then the field and JSON of each part. Returns the number of the write; or, without writing, `limit`
+  -- if the organization would exceed its limits, and `memory` if its declarations would grow while memory is tight.
   function api.declare_market(_, args)
     local org, optional, parts = args[1], args[3], to_table({ unpack(args, 5) })
     if not parts[optional] and args[4] ~= '[]' and redis.call('HEXISTS', markets_of(org), optional) == 1 then
@@ -82,7 +82,7 @@ do
     return redis.call('HMGET', markets_of(args[1]), unpack(args, 2))
   end
 
-  -- ARGV: org, state, and the most years. Returns the JSON of the state's ZIP codes in the newest years, oldest first.
+  -- ARGV: org, state, maximum number of years. Returns the JSON of its ZIP codes in the newest years, oldest first.
   function api.read_zip_codes(_, args)
     local key, fields = markets_of(args[1]), {}
     for _, field in ipairs(redis.call('HKEYS', key)) do
@@ -93,15 +93,15 @@ do
     return redis.call('HMGET', key, unpack(fields, math.max(1, #fields - args[3] + 1)))
   end
 
-  -- ARGV: org, or empty for all. Returns the newest number, the head, a revision from which on the organization has no
-  -- later change, the number of its last declaration, and the epoch.
+  -- ARGV: org, or empty for all. Returns the store's last sequence number, its newest revision, a revision after which
+  -- the organization has no change, the sequence number of its last declaration, and the search index's epoch.
   function api.market_state(_, args)
     local org = args[1]
     local state = redis.call('HMGET', STATE, 'number', 'head', 'epoch')
     local head = state[2] or '0'
     local newest = org == '' and head or redis.call('ZRANGE', changes_of(org), -1, -1)[1]
     if not newest then
-      -- Its changes, if it had any, were trimmed.
+      -- The organization's changes, if it had any, were trimmed, so all are older than the stream's first entry.
       local first = entry('XRANGE', '-', '+')
       newest = first and revision_of(first[1]) or head
     end

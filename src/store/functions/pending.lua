@@ -1,4 +1,4 @@
--- Pending plans, and the range of plans that must still be added to the backfill queue.
+-- Pending plans, whose latest changes are not searchable yet, and the seeding of the backfill queue.
 --
 -- For a rebuild or a lost index, all existing plans must be added to `backfill`. One call would block Redis for too
 -- long, so they are added page by page: `seedFrom` and `seedTo` in `state` are the range of revisions whose plans must
@@ -24,8 +24,8 @@ local function clear_pending(plan, org, former)
   redis.call('HDEL', plan_key(plan), 'formerOrgs')
 end
 
--- Makes a revision pending for the history. Its organization gets a turn, unless it has one. The organization is empty
--- for an unreadable entry, and for the repair of an unknown plan.
+-- Makes a revision pending for the history, and adds its organization to the round-robin queue unless it is there. The
+-- organization is empty for an unreadable entry, and for the repair of an unknown plan.
 local function set_pending_history(revision, org)
   redis.call('ZADD', PENDING_HISTORY, revision, revision)
   redis.call('ZADD', pending_history_of(org), revision, revision)
@@ -45,28 +45,28 @@ local function retry_plan(plan, org, failed)
   redis.call('HDEL', FAILED, plan)
 end
 
--- Returns the range of the given fields; nil if there is none.
+-- Parses `seedFrom`, `seedTo` and `seedDoubts` into the range of revisions still to seed; nil if there is none.
 local function seed_of(from, to, doubts)
   return from and { from = tonumber(from), to = tonumber(to), doubts = doubts ~= false } or nil
 end
 
--- Returns the current range; nil if there is none.
+-- Reads the range of revisions whose plans must still be added to `backfill`; nil if there is none.
 local function seeding()
   return seed_of(unpack(redis.call('HMGET', STATE, 'seedFrom', 'seedTo', 'seedDoubts'), 1, 3))
 end
 
--- Returns whether an existing plan with this revision is in the range.
+-- Returns whether an existing plan with this revision has yet to be added to `backfill`.
 local function is_unseeded(seed, revision)
   return seed ~= nil and tonumber(revision) > seed.from and tonumber(revision) <= seed.to
 end
 
--- Moves a plan from the range to `backfill`, and with doubts to `pending`.
+-- Adds a plan to `backfill`. With `seedDoubts`, it also becomes pending with score 0.
 local function seed_plan(seed, plan, org)
   redis.call('ZADD', BACKFILL, 'NX', 0, plan)
   if seed.doubts then set_pending(plan, org, 'LT', 0) end
 end
 
--- Starts a range of all existing plans. With `doubts`, no plan counts as searchable until it is written.
+-- Starts to add all existing plans to `backfill`. With `doubts`, no plan counts as searchable until it is written.
 local function begin_seeding(doubts)
   local head = redis.call('HGET', STATE, 'head') or '0'
   redis.call('HSET', STATE, 'seedFrom', '0', 'seedTo', head)
@@ -77,7 +77,7 @@ local function end_seeding()
   redis.call('HDEL', STATE, 'seedFrom', 'seedTo', 'seedDoubts')
 end
 
--- Moves the next page of plans from the range.
+-- Adds the next page of plans to `backfill`, and shrinks the range that is still to seed.
 local function seed_page()
   local seed = seeding()
   if not seed then return end
@@ -133,7 +133,7 @@ local function backfill_count()
   return redis.call('ZCARD', BACKFILL) + unseeded_count(seeding())
 end
 
--- Returns the number of pending plans. With doubts, plans of the range that were pending before count twice.
+-- Returns the number of pending plans. With `seedDoubts`, an unseeded plan that is also in PENDING counts twice.
 local function pending_count()
   local seed = seeding()
   return redis.call('ZCARD', PENDING) + (seed and seed.doubts and unseeded_count(seed) or 0)

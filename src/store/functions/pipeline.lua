@@ -5,7 +5,7 @@ local function oldest_pending()
   return redis.call('ZRANGE', PENDING, '(0', '+inf', 'BYSCORE', 'LIMIT', 0, 1, 'WITHSCORES')[2]
 end
 
--- Unread entries that are counted if Redis does not know their number.
+-- Maximum number of unread stream entries to count if Redis does not report their number.
 local MAX_UNREAD = 100
 
 -- Returns the number of entries that the group has not acknowledged, and the revision of the oldest one. Returns
@@ -18,7 +18,7 @@ local function unannounced(group)
     if fields.name == group then
       local unread = redis.call('XRANGE', CHANGES, '(' .. fields['last-delivered-id'], '+', 'COUNT', MAX_UNREAD)
       local oldest = redis.call('XPENDING', CHANGES, group)[2] or (unread[1] and unread[1][1])
-      -- Redis does not always know the number of unread entries (`lag`): there are at least these.
+      -- Redis does not always know the number of unread entries (`lag`). Then `#unread` is a lower bound.
       return fields.pending + (#unread > 0 and fields.lag or #unread), oldest and revision_of(oldest)
     end
   end

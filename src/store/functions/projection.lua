@@ -1,7 +1,9 @@
--- Announcements, reads and marks of the search projection. src/store/PROTOCOL.md specifies and justifies them.
+-- The Redis side of search indexing. The relay announces a change in RabbitMQ. A consumer then reads the plan
+-- (`api.present`), writes it to each generation (physical index), and marks it as searchable (`api.mark`). "Search
+-- projection" in src/store/PROTOCOL.md specifies and justifies these steps.
 
--- ARGV: group, milliseconds since the announcement, then revision and plan of each change. Acknowledges the changes, and
--- stores the time in plans that still have their revisions.
+-- ARGV: group, milliseconds since the announcement, then revision and plan of each change. Acknowledges the changes,
+-- and stores the time of the announcement in each plan that has not changed since.
 function api.announced(_, args)
   local group, at_ms = args[1], math.floor(now_us() / 1000) - args[2]
   local ids = {}
@@ -16,10 +18,10 @@ function api.announced(_, args)
   redis.call('XACK', CHANGES, group, unpack(ids))
 end
 
--- Returns the current state of a plan. `horizon` is the highest version at which a repair may delete: the plan's
--- revision, or a new number if the plan is unknown. A first attempt gets only the removals that may not be searchable
--- yet; a repair and a later attempt get all that are known. During a rebuild, a first attempt does not get the live
--- generation if that has the plan already.
+-- Returns the current state of a plan. `horizon` is the highest document version that a repair may delete: the plan's
+-- revision, or a new number if the plan is unknown. A first attempt to index the plan gets only the removed objects
+-- that searches may still show; a repair and a later attempt get all that are known. During a rebuild, a first attempt
+-- does not get the live generation if that has the plan already.
 local function snapshot(plan, is_again, state)
   local fields = redis.call('HMGET', plan_key(plan), 'revision', 'body', 'bucket', 'checksum', 'trace', 'org', 'searchable')
   local token = text(redis.call('HGET', REPAIR, plan))
@@ -34,22 +36,23 @@ local function snapshot(plan, is_again, state)
     is_in_live and '' or text(state[2]), text(state[3]), horizon, text(fields[5]), text(fields[6]) }
 end
 
--- Returns whether a first attempt at a plan needs no write: the index has the plan already, or has rejected it, for
--- which there is another message.
+-- Returns whether a first attempt at a plan needs no write: the index has the plan already, or has rejected it, in
+-- which case a separate retry message takes care of it.
 local function is_done(plan)
   return not redis.call('ZSCORE', PENDING, plan) and redis.call('HEXISTS', REPAIR, plan) == 0 and not needs_backfill(plan)
 end
 
--- ARGV: bytes, then for each plan its id, and '1' for a later attempt, 'claim' for the first one under a claim, or an empty
--- string. Returns a snapshot of the first plans: at least one, and no further one after `bytes` of bodies and removals. A
--- removal counts as 64 bytes. It is empty if there is nothing to do for the plan.
+-- ARGV: bytes, then for each plan its id, and '1' for a later attempt, 'claim' for the first one under a claim, or an
+-- empty string. Returns each plan's present state (see `snapshot`), or an empty string if the plan needs no write.
+-- Stops after `bytes` of bodies and removed objects, which count as 64 bytes each, but returns at least one plan.
 function api.present(_, args)
   local state = redis.call('HMGET', STATE, 'epoch', 'live', 'next')
   local left = tonumber(args[1])
   local answer = {}
   for i = 2, #args, 2 do
     local plan, attempt = args[i], args[i + 1]
-    -- Somebody else may have written a claimed plan before, unless only a rebuild requires it.
+    -- A claim counts as a later attempt, because another consumer may have written the plan before. The exception is a
+    -- searchable plan without an expired claim, which only a rebuild needs.
     local is_again = attempt == '1' or (attempt == 'claim' and
       (state_of(plan) ~= 'searchable' or redis.call('HEXISTS', EXPIRED, plan) == 1))
     if not is_again and is_done(plan) then
@@ -118,17 +121,18 @@ local function fail(plan, found, seen)
   return true
 end
 
--- Returns whether the write of an earlier revision may have restored an object that a later write had deleted. Removals
--- are remembered only until they are searchable, and a deleted plan is forgotten with all of them. So `leaving` proves
--- nothing if a later revision is searchable already, or if the plan may have been forgotten and created again.
+-- Returns whether indexing the outdated revision `written` may have brought back an object that a later revision had
+-- deleted. Removals are remembered only until they are searchable, and a deleted plan is forgotten with all of them. So
+-- leaving_key proves nothing if a later revision is searchable already, or if the plan may have been forgotten and
+-- created again.
 local function may_have_restored(plan, found, written)
   local searchable = tonumber(found.searchable)
   return searchable == 0 or searchable > written or written > tonumber(found.revision) or
     redis.call('ZCOUNT', leaving_key(plan), '(' .. digits(written), '+inf') > 0
 end
 
--- Records that every generation has an earlier revision of the plan. Clients and rebuilds then stop waiting for that
--- revision, so they make progress even if the plan changes during every write.
+-- Records that every generation has `seen.revision`, although the plan has changed since. Clients and rebuilds then
+-- stop waiting for that revision, so they make progress even if the plan changes during every write.
 local function advance(plan, found, seen)
   local written = tonumber(seen.revision)
   local score = tonumber(redis.call('ZSCORE', PENDING, plan) or 0)
@@ -214,8 +218,8 @@ function api.fail_plan(_, args)
   return fail(seen.plan, found, seen) and 1 or 0
 end
 
--- ARGV: plans. Returns for each org, revision ('0' if it is unknown), searchable revision, '1' if pending, entry in FAILED,
--- trace, time of the commit, and the times of TIMES. With a score of 0, no revision counts as searchable.
+-- ARGV: plans. Returns for each org, revision ('0' if it is unknown), searchable revision, '1' if pending, entry in
+-- FAILED, trace, time of the commit, and the times of TIMES. With a score of 0, no revision counts as searchable.
 function api.indexing(_, args)
   local seed, answer = seeding(), {}
   for _, plan in ipairs(args) do

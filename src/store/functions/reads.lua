@@ -4,8 +4,8 @@ local function may_see(org, all, owner)
   return all == '1' or (org ~= '' and org == owner)
 end
 
--- ARGV: objectId, org, all ('1' or empty), '1' to read the plan that contains the object, or empty if the id must be that
--- of a plan. Returns id, body, revision and org of the plan; an empty list if the caller may not see it.
+-- ARGV: objectId, org, all ('1' or empty), '1' to read the plan that contains the object, or empty if the id must be
+-- that of a plan. Returns id, body, revision and org of the plan; an empty list if the caller may not see it.
 function api.read_plan(_, args)
   local plan = args[4] == '1' and redis.call('HGET', OBJECTS, args[1]) or args[1]
   local key = plan_key(plan)
@@ -32,15 +32,15 @@ function api.read_current(_, args)
   return answer
 end
 
--- ARGV: revision and plan of each change. Returns their longer bodies; nil for those that the stream no longer has.
+-- ARGV: revision and plan of each change. Returns the long_body of each; nil if the stream no longer has it.
 function api.bodies(_, args)
   local bodies = {}
   for i = 1, #args, 2 do bodies[#bodies + 1] = long_body(args[i], args[i + 1]) end
   return bodies
 end
 
--- Maximum number of stale revisions that one call removes from the lists of organizations: the history has them
--- already.
+-- Maximum number of stale revisions that one call removes. A revision is stale if its organization's list still has it
+-- as pending, although the history has stored it.
 local MAX_STALE = 1000
 
 -- Returns the oldest revision of an organization that the history lacks, empty if there is none; and how many stale

@@ -1,4 +1,4 @@
--- The live generation, and the rebuild that replaces it by another one.
+-- A generation is one physical search index. A rebuild fills the next generation, which then replaces the live one.
 --
 --   requested ── index created ──► filling ── all plans are written ──► closed ── alias moved ──► finished
 --   filling or closed ── failed or abandoned ──► abandoning ── index removed ──► ended
@@ -7,7 +7,7 @@
 -- `closed` and `abandoning` are set in these states.
 
 local MAX_REBUILDS = 100
--- More than an operator would repair one by one.
+-- A rebuild fails if its index rejects more plans than this, which is more than an operator would fix one by one.
 local MAX_REJECTIONS = 100
 
 local function generation_of(id)
@@ -61,23 +61,23 @@ local function retry_failed_page()
   end
 end
 
--- Makes failed plans pending again with their former scores, because a new generation may accept them. The next claims
--- continue where this call ends.
+-- Makes failed plans pending again with their former scores, because a new generation may accept them. This call
+-- handles one page, and each later api.claim handles the next.
 local function retry_failed()
   redis.call('HSET', STATE, 'retryFailed', '0')
   retry_failed_page()
 end
 
--- Removes unclaimed plans from `backfill`. Claimed plans stay, and are written again when the claim expires, because its
--- holder may have died while a write was in flight.
+-- Removes unclaimed plans from `backfill`. Claimed plans stay, and are written again when the claim expires, because
+-- its holder may have died while a write was in flight.
 local function drop_backfill()
   local seed = seeding()
-  -- A range with doubts must stay, because its plans are pending only through it.
+  -- With `seedDoubts` (see pending.lua), seeding must go on, because nothing else records those plans as pending.
   if seed and not seed.doubts then end_seeding() end
   redis.call('ZREMRANGEBYSCORE', BACKFILL, 0, 0)
 end
 
--- Ends the rebuild with this live generation. The new epoch invalidates marks that are based on earlier reads.
+-- Ends the rebuild with this live generation. The new epoch makes api.mark distrust writes based on earlier reads.
 local function end_with(live)
   redis.call('HSET', STATE, 'live', live, 'epoch', digits(next_number()))
   redis.call('HDEL', STATE, 'liveUuid', 'rebuild', 'next', 'closed', 'abandoning')
@@ -131,9 +131,9 @@ local function is_abandoned(generation)
   return outcome and outcome ~= 'finished'
 end
 
--- ARGV: the live generation, the one with the alias. Makes the latter live: a rebuild has moved the alias, or Redis was
--- restored from before the end of one. Returns 0 if the state has changed meanwhile, or a rebuild fills another
--- generation or was abandoned.
+-- ARGV: the live generation, and the generation that the search alias points to. Makes the latter live, because a
+-- rebuild has moved the alias, or Redis was restored to a state before a rebuild ended. Returns 0 if the state has
+-- changed meanwhile, or a rebuild fills another generation or was abandoned.
 function api.adopt_generation(_, args)
   local live, aliased = args[1], args[2]
   local state = redis.call('HMGET', STATE, 'live', 'rebuild', 'next')
@@ -144,7 +144,7 @@ function api.adopt_generation(_, args)
   if filled then
     redis.call('HSET', rebuild_key(rebuild), 'outcome', 'finished', 'endedAt', now_ms())
   elseif rebuild then
-    -- It is only requested, and still has to begin.
+    -- `end_with` has cleared a rebuild that was requested but has not begun, so put the request back.
     redis.call('HSET', STATE, 'rebuild', rebuild)
   end
   return 1

@@ -19,6 +19,6 @@ local function register(name, flags)
   end }
 end
 
--- The same functions for deletions, which are allowed without memory.
+-- Aliases that are registered with `allow-oom`, so that deletions work when Redis is out of memory.
 api.commit_freeing = api.commit
 api.transact_freeing = api.transact

@@ -1,9 +1,9 @@
 -- Requests to write plans and revisions again.
 
 -- ARGV: '1' to add the plans to `backfill`, too (or empty), then plans. Requests a repair of each plan, even if it is
--- unknown, or pending already: a consumer may have read it before the request. Its score in `pending` becomes 0, because
--- no revision is known to be searchable any more. Failed plans stay failed, since they would be rejected again. Returns
--- the number of requested repairs.
+-- unknown, or pending already: a consumer may have read it before the request. Its score in `pending` becomes 0,
+-- because no revision is known to be searchable any more. Failed plans stay failed, since they would be rejected again.
+-- Returns the number of requested repairs.
 function api.request_repair(_, args)
   local requested = 0
   for _, plan in ipairs({ unpack(args, 2) }) do

@@ -5,7 +5,7 @@ local reserve, reserved_for, forget_reserved
 
 do
   local RESERVED_S = 3600
-  -- Maximum number of reservations for an organization within an hour. Further ids are free at once.
+  -- Maximum number of reservations for an organization within an hour. Ids beyond it are not reserved.
   local MAX_RESERVED = 100000
   -- Maximum number of reservations that one call deletes.
   local RESERVED_PAGE = 1000
@@ -14,7 +14,7 @@ do
     if #objects == 0 then return end
     local counter = RESERVED .. ':count:' .. org
     local count = redis.call('INCRBY', counter, #objects)
-    -- LT affects only a new counter, and one that was created while the clock was ahead.
+    -- With LT, this sets the TTL only on a new counter, or on one whose TTL grew because the clock was set back.
     redis.call('EXPIRE', counter, RESERVED_S, 'LT')
     if count > MAX_RESERVED then return end
     local ends = digits(now + RESERVED_S * 1000000)
@@ -39,7 +39,7 @@ do
     return found
   end
 
-  -- Lets a page of the reservations that were made while the clock was ahead end in an hour.
+  -- After the clock was set back, reservations can end more than an hour from now. Shortens a page of them to an hour.
   local function correct_reservations(now)
     local ends = now + RESERVED_S * 1000000
     for _, object in ipairs(correct_times(RESERVATIONS, ends, ends)) do

@@ -1,5 +1,6 @@
--- Restores a backup (src/maintenance/backup/) into a store without data. Until that is complete, `state` has the format 0, so that
--- all other functions are rejected, and the field `restoring`, which names the backup. Every call can be repeated.
+-- Restores a backup (src/maintenance/backup/) into a store without data. Until that is complete, `state` has the format
+-- 0, so that all other functions are rejected, and the field `restoring`, which names the backup. Every call can be
+-- repeated.
 
 do
   -- args: backup, id of the store, `born`, position before the first change. Returns `data` if the store has any, and
@@ -8,7 +9,7 @@ do
     local state = redis.call('HMGET', STATE, 'restoring', 'head')
     if state[1] then return state[1] == args[1] and 'ready' or 'other' end
     if state[2] or redis.call('EXISTS', PLANS, ROOT .. 'markets') > 0 then return 'data' end
-    -- Processes that have started on the empty store have named indices, which are replaced.
+    -- Processes that started on the empty store have recorded their indices in the state. The restore replaces those.
     redis.call('DEL', STATE)
     redis.call('HSET', STATE, 'format', '0', 'restoring', args[1], 'store', args[2], 'born', args[3], 'number', args[4])
     if args[4] ~= '0' then redis.call('HSET', STATE, 'head', args[4]) end
@@ -30,15 +31,15 @@ do
     api.store_dead_letter(nil, args)
   end
 
-  -- The history gets the whole stream again. Until then, nothing is trimmed.
+  -- Opens the store. `historyFrom` makes the history store the whole stream again, and stops trimming until then.
   local function finish()
     redis.call('HSET', STATE, 'format', FORMAT, 'historyFrom', '0')
-    -- A backup does not say what its history had lost.
+    -- Assume that the history has a gap, because a backup does not record whether it had one.
     api.note_gap(nil, {})
     redis.call('HDEL', STATE, 'restoring')
   end
 
-  -- Returns the step for one of an organization's hashes. args: org, field and JSON.
+  -- Returns a restore step that sets a field in an organization's hash. The step's args: org, field and JSON.
   local function write_field(hash)
     return function(args)
       redis.call('HSET', ROOT .. hash .. args[1], args[2], args[3])

@@ -1,12 +1,12 @@
--- A transaction: the commits of several plans in one call. Redis cannot roll back, so everything that could refuse one of
--- them is checked before the first is written. The API has made sure that no objectId occurs in two of them, so no
+-- A transaction: the commits of several plans in one call. Redis cannot roll back, so everything that could refuse one
+-- of them is checked before the first is written. The API has made sure that no objectId occurs in two of them, so no
 -- write changes what was checked for another.
 
 do
   local OUTCOMES = { create = 'created', replace = 'replaced', patch = 'replaced', delete = 'deleted' }
 
-  -- Reads the stored plans, and returns whether the transaction is within its limits. Each plan counts with its larger
-  -- version. One write alone costs no more than a single commit, and so has only the limits of that.
+  -- Reads the stored plans, and returns whether the transaction is within its limits. Each plan counts with its stored
+  -- or its new size, whichever is larger. A single write is exempt, because it costs no more than an ordinary commit.
   local function read_within_limits(request)
     local bytes, objects = 0, 0
     for _, write in ipairs(request.writes) do
@@ -63,7 +63,8 @@ do
   local function write_all(request, state, org, changes, parts)
     request.has_begun = true
     if next(parts) then
-      -- The plans are newer than the declaration, or a source that `agrees` would seem to cover them.
+      -- Write the declaration first. If it were newer than the plans, its claim that the market `agrees` with CMS's
+      -- landscape file would seem to cover these plans, too.
       state.number = digits(next_number())
       declarations.write(org, parts, state.number)
     end
@@ -72,7 +73,7 @@ do
     end
   end
 
-  -- A backup finds the position of a stored answer in its `revision`.
+  -- The answer has the newest `revision`, by which a backup decides whether to include its idempotency key.
   local function to_answer(request, outcome)
     local items, newest = {}, 0
     for i, write in ipairs(request.writes) do
@@ -96,8 +97,8 @@ do
     return to_answer(request, 'committed')
   end
 
-  -- ARGV: an envelope, then the body and objects of each write. The envelope is that of a commit, with isDryRun,
-  -- limits: {bytes, objects}, optionalPlans: {<field of a declaration>: ids}, and in place of its plan,
+  -- ARGV: a JSON envelope, then the body and objects of each write. The envelope is like commit_one's in commit.lua. It
+  -- adds isDryRun, limits: {bytes, objects}, optionalPlans: {<field of a declaration>: ids}, and in place of one plan,
   -- writes: [{operation, plan, org?, count, ifMatch?, base?, facts?}]. Returns a JSON list with one result.
   function api.transact(_, args)
     local request, state = cjson.decode(args[1]), phases.read_state()

@@ -1,7 +1,7 @@
 -- Converts a store of format 1, which commit 35fe549 has written, to the present format. In format 1:
 --   - Entries of the stream had no `size`, and contained long bodies, too.
---   - Plans had the lists of their objects, and of those that were leaving them, as JSON.
---   - There were no lists of single organizations.
+--   - Plans stored the lists of their objects, and of their removed ("leaving") objects, as JSON.
+--   - There were no per-organization lists.
 --
 -- All other functions are rejected until the store is converted. Each call converts a page, atomically. So any number
 -- of processes may convert a store at the same time, and after a SIGKILL another call continues.
@@ -18,8 +18,8 @@ do
   local MAX_BYTES = 1000000
   local MAX_OBJECTS = 2000
 
-  -- Moves the stream away, abandons a running rebuild, whose mapping is outdated, and removes what format 2 has in
-  -- another form and processes write again: the queue of a rebuild, reports, and results of checks.
+  -- Renames the old stream, and abandons a running rebuild, whose mapping is outdated. Also deletes the keys that have
+  -- another form in format 2 and that processes write again: a rebuild's queue, reports, and results of checks.
   local function begin()
     for _, name in ipairs({ 'todo', 'drift', 'positions', 'gauges', 'pauses', 'losses' }) do
       redis.call('UNLINK', ROOT .. name)

@@ -49,10 +49,10 @@ export interface PlanPage {
 }
 
 /**
- * Reads the next existing plans by revision, above `after` and up to `upTo`; undefined at the end. The size of a page is
- * limited. A plan that is written meanwhile moves above `upTo` and may be left out. Throws `Failure('unavailable')`.
+ * Reads the next existing plans by revision, above `after` and up to `upTo`; undefined at the end. The size of a page
+ * is limited. A plan that is written meanwhile moves above `upTo` and may be left out. Throws `Failure('unavailable')`.
  *
- * @param buckets returns only the plans of these; by default, of all
+ * @param buckets the checksum buckets whose plans to return; by default, all
  */
 export async function readLiving(
   store: Store,
@@ -65,7 +65,7 @@ export async function readLiving(
   return reached === undefined ? undefined : { reached, plans: toPlanStates(answer) };
 }
 
-/** Reads the first of these plans: at least one, and as many as fit into one page. Throws `Failure('unavailable')`. */
+/** Reads these plans in order, as many as fit into one page, and at least one. Throws `Failure('unavailable')`. */
 export async function readPlanStates(store: Store, plans: readonly string[]): Promise<PlanState[]> {
   return toPlanStates(await callForStrings(store, 'audit_plans', pageBytes, ...plans.slice(0, pagePlans)));
 }
@@ -84,16 +84,16 @@ export async function readHorizon(store: Store): Promise<number> {
   return Math.max(Number(seconds) * 1_000_000 + Number(micros), Number(number ?? 0));
 }
 
-/** What Redis has of a document in the index. */
+/** What Redis knows about the owner of an indexed document. This is unrelated to the leases in `claims.ts`. */
 export interface Claim {
   /** The plan that contains the object; undefined if there is none. */
   readonly owner: string | undefined;
-  /** Whether none of the document's possible plans is pending or has failed. */
+  /** Whether the owner, the plan in the routing, and the plan that the document names are all fully indexed. */
   readonly isSettled: boolean;
 }
 
 /**
- * Reads the claims of documents, each given by its id, its routing and the plan that it names. Throws
+ * Looks up the owners of documents, each given by its id, its routing and the plan that it names. Throws
  * `Failure('unavailable')`.
  */
 export async function readClaims(
@@ -127,7 +127,10 @@ interface HistoryPage {
   readonly revisions: readonly DueRevision[];
 }
 
-/** Reads the next entries of the stream; undefined at the end. Throws `Failure('unavailable')`. */
+/**
+ * Reads the next revisions of the stream that the history should already have stored; undefined at the end. Throws
+ * `Failure('unavailable')`.
+ */
 export async function readKept(store: Store, after: string, upTo: string): Promise<HistoryPage | undefined> {
   const [reached, entries, ...answer] = await callForStrings(
     store,
@@ -158,7 +161,7 @@ function toPlanStates(answer: readonly string[]): PlanState[] {
       body: body || undefined,
       bucket: Number(bucket),
       checksum: Number(checksum),
-      // The function returns one of the three states.
+      // The Lua function returns one of the three states.
       state: state as PlanProgress,
       org,
       actor,

@@ -13,7 +13,7 @@ export interface Change {
   readonly plan: string;
   readonly revision: string;
   readonly trace: string;
-  /** Whether a client waits until it is searchable. */
+  /** Whether a client is waiting for the change to become searchable. */
   readonly waits: boolean;
   /** The organization of the plan; empty for the repair of an unknown plan. */
   readonly org: string;
@@ -49,7 +49,7 @@ export async function readNew(
     store.names.changes,
     '>',
   );
-  // A former primary has no new changes.
+  // Wait for the replicas to detect a former primary, which would otherwise just seem to have no new changes.
   await untilReplicated(blocking);
   // [[stream, [[id, [name, value, …]], …]]], or null after a time-out.
   const [first] = (answer ?? []) as [string, RawEntry[]][];
@@ -81,7 +81,7 @@ export async function takeOver(
 }
 
 /**
- * Acknowledges announced changes, and stores when they were announced.
+ * Acknowledges changes that were published to RabbitMQ, and stores the time of that in their plans.
  *
  * @param publishedMs when they were published, on the clock of `performance.now()`
  */
@@ -155,7 +155,7 @@ export async function forgetRemoved(store: Store, limit: number, ageMs: number):
 
 /**
  * Returns the readable changes. The others are logged, counted and acknowledged, because there is nothing to announce.
- * Their plans stay pending, and are claimed.
+ * Their plans stay pending, so consumers later pick them up as overdue (`claims.ts`).
  */
 async function skipUnreadable(store: Store, entries: readonly RawEntry[]): Promise<Change[]> {
   const { readable, unreadable } = parseEach(entries);

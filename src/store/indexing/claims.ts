@@ -1,19 +1,19 @@
 import type { Store } from '../connection.ts';
 import { call } from '../library.ts';
 
-/** Which plans to claim. */
+/** Which plans to claim. A claim is a lease that lets a consumer index a plan without a message from RabbitMQ. */
 interface ClaimRequest {
-  /** Maximum number of plans. With 0, plans are only given back. */
+  /** Maximum number of plans. With 0, the call only releases the plans in `returned`. */
   readonly limit: number;
   /** How long the claim lasts. */
   readonly claimMs: number;
-  /** No consumer claims for longer. A claim that ends later was made while Redis' clock was ahead, and expires now. */
+  /** The longest `claimMs` of any consumer. A claim with more time left expires now: Redis' clock was set back. */
   readonly maxClaimMs?: number;
   /** Plans that have been pending for longer are claimed, too, unless they are part of a reported backlog. */
   readonly overdueMs: number;
   /** Maximum number of overdue plans. The default is `limit`. */
   readonly overdueLimit?: number;
-  /** Plans that the caller gives back, with its claims on them. */
+  /** Plans that the caller releases, each with the ID of its claim. */
   readonly returned?: readonly (readonly [plan: string, claim: string])[];
 }
 
@@ -22,7 +22,7 @@ export interface Claimed {
   /** Identifies the claim. */
   readonly claim: string;
   readonly plans: readonly string[];
-  /** How many of them were overdue. */
+  /** How many of the plans were claimed because they had been pending for longer than `overdueMs`. */
   readonly overdue: number;
   /** Time until other plans may be due, unless somebody requests a write earlier. */
   readonly dueMs: number;
@@ -35,7 +35,7 @@ export async function claimPlans(
 ): Promise<Claimed> {
   const maxClaimUs = maxClaimMs === undefined ? '' : maxClaimMs * 1_000;
   const numbers = [limit, claimMs * 1_000, overdueMs * 1_000, maxClaimUs, overdueLimit];
-  // The function returns the claim, microseconds, a number, and then the plans.
+  // The Lua function returns the claim, microseconds, a number, and then the plans.
   const [claim, dueUs, overdue, ...plans] = (await call(store, 'claim', ...numbers, ...returned.flat())) as [
     string,
     string,

@@ -9,7 +9,7 @@ export interface Sum {
   readonly checksums: number;
 }
 
-/** The documents that the search index must have, by bucket, at one moment. */
+/** What the search index should contain at one moment. Plans are hashed into buckets, and each has a `Sum`. */
 export interface Sums {
   /** The live index; undefined if no consumer has ever run. */
   readonly live: string | undefined;
@@ -21,7 +21,7 @@ export interface Sums {
 
 /** Reads the sums that commits maintain; undefined while more than `maxPending` plans are pending. */
 export async function readSums(store: Store, maxPending: number): Promise<Sums | undefined> {
-  // The function returns an empty list, or these three.
+  // The Lua function returns an empty list, or these three values.
   const [live, moving, fields] = (await call(store, 'drift_sums', maxPending)) as [
     string?,
     string[]?,
@@ -55,25 +55,25 @@ export async function writePositions(store: Store, uuid: string, positions: Posi
 
 /** The result of the last run of anti-entropy. */
 export interface Drift {
-  /** Milliseconds of Redis' clock. */
+  /** When the run was recorded, in milliseconds of Redis' clock. */
   readonly seenMs: number;
   /** Buckets whose sums differed. */
   readonly buckets: number;
   /** Documents that were not written by a consumer. */
   readonly documents: number;
-  /** Plans that differed, by either check. */
+  /** Plans that differed from Redis, whether found through their bucket or through such a document. */
   readonly plans: number;
   /** Writes to the index that have not been checked yet. */
   readonly behind: number;
-  /** Repairs that it has requested in total. */
+  /** Repairs that anti-entropy has requested over all runs. */
   readonly repairs: number;
 }
 
 /**
- * Stores a result.
+ * Stores the result of a run of anti-entropy.
  *
- * @param drift without `buckets` if they were not compared; `repairs` counts those since the last call. Only the process
- * that checks the index adds them up.
+ * @param drift without `buckets` if they were not compared. Its `repairs` are added to the stored total, which need not
+ * be atomic, because only the process that checks the index does so.
  */
 export async function writeDrift(
   store: Store,

@@ -3,7 +3,8 @@ import { mapRedisErrors } from '../errors.ts';
 import type { PlanSnapshot } from './projection.ts';
 
 /**
- * Reads the names of the current generations; undefined if no consumer has ever run. Throws `Failure('unavailable')`.
+ * Reads the names of the live search index, and of the next one if a rebuild is filling it; undefined if no consumer
+ * has ever run. Throws `Failure('unavailable')`.
  */
 export async function readGenerations(
   store: Store,

@@ -8,7 +8,7 @@ import type { UnreadableEntryError } from '../feed/unreadable.ts';
 import { call } from '../library.ts';
 import { bodyReads, mayRead } from '../reads.ts';
 
-/** How much one claim takes. */
+/** Limits of one claim, the lease under which a consumer writes revisions to the history index. */
 interface ClaimBounds {
   /** Maximum number of revisions. */
   readonly revisions: number;
@@ -38,7 +38,7 @@ export async function claimRevisions(
   { revisions, bytes, claimMs }: ClaimBounds,
 ): Promise<Claimed> {
   const answer = await call(store, 'claim_history', revisions, bytes, claimMs * 1_000);
-  // The function returns these values.
+  // The Lua function returns these values.
   const [claim, epoch, head, pending, ...entries] = answer as [string, string, string, number, ...RawEntry[]];
   const { readable, unreadable } = parseEach(entries);
   for (const entry of unreadable) store.unreadable.report('history', entry);
@@ -56,7 +56,7 @@ export async function untilChanged(
   await blocking.xread('COUNT', 1, 'BLOCK', Math.min(ms, maxBlockMs), 'STREAMS', names.changes, `${head}-0`);
 }
 
-/** Waits up to `ms` until a client waits for a pending revision. `blocking` must be a dedicated connection. */
+/** Blocks for up to `ms`, until a client needs a pending revision. `blocking` must be a dedicated connection. */
 export async function untilAwaited({ names }: Store, blocking: Blocking, ms: number): Promise<void> {
   // With a time of 0, Redis would wait forever.
   for (let leftMs = ms; leftMs >= 1; leftMs -= maxBlockMs) {
@@ -92,15 +92,16 @@ export async function readRevision(
   });
 }
 
-/** A revision that history has; without its organization if the stream no longer has it. */
+/** A revision that the history has stored. `org` is absent if the revision is no longer in the stream. */
 interface KeptRevision {
   readonly revision: string;
   readonly org?: string;
 }
 
 /**
- * Marks revisions that are stored in history and visible to searches, including old ones. Does nothing if `epoch`, which
- * was read before they were stored, has ended. Ends the claim, if there is one.
+ * Records that the history has stored these revisions, so that they are no longer pending or failed. `epoch` must have
+ * been read before they were stored: if the index was replaced since, they stay as they are. Ends the claim, if there
+ * is one.
  */
 export async function markHistory(
   store: Store,

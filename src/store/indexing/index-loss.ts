@@ -9,11 +9,11 @@ const pageEntries = 500;
 export interface Known {
   /** The id of the store; undefined if Redis is new, or has lost its data. */
   readonly store?: string;
-  /** The live generation; undefined if no consumer has ever run. */
+  /** Name of the live search index, also called the live generation; undefined if no consumer has ever run. */
   readonly live?: string;
   /** The generation that a rebuild fills. */
   readonly next?: string;
-  /** `new` until the index is created. */
+  /** UUID of the live index, or the word `new` until that index is created. */
   readonly liveUuid?: string;
   /** Lost generations, whose indices must be removed. */
   readonly lost?: readonly string[];
@@ -28,7 +28,7 @@ export interface Known {
 
 /** Reads the state of the indices at one moment. */
 export async function readKnown(store: Store): Promise<Known> {
-  // The function returns JSON of this shape.
+  // The Lua function returns JSON of this shape.
   return JSON.parse(String(await call(store, 'index_state'))) as Known;
 }
 
@@ -73,11 +73,11 @@ export async function recordHistoryLoss(
   store: Store,
   { historyUuid = '' }: Known,
 ): Promise<string | undefined> {
-  // The function returns a revision, or nothing.
+  // The Lua function returns a revision, or nothing.
   return ((await call(store, 'replace_history_index', historyUuid)) as string | null) ?? undefined;
 }
 
-/** Forgets the last loss of the history's index, because an operator has restored what there was. */
+/** Clears the record that the history's index was lost, after an operator has restored what could be restored. */
 export async function forgetHistoryLoss({ redis, names }: Store): Promise<void> {
   await mapRedisErrors(redis.hdel(names.state, 'historyLostAt', 'historyBefore'));
 }

@@ -1,9 +1,12 @@
-/** Tells whether the search index can have changed. Searches also work while Redis is unreachable, so nothing here throws. */
+/** Tells whether the search index can have changed. Nothing here throws, because searches must work without Redis. */
 import type { Caller } from '../commit.ts';
 import type { Store } from '../connection.ts';
 import { readOldestPending } from '../reads.ts';
 
-/** Returns the index's epoch, and a revision after which the caller's plans have not changed; undefined if Redis does not answer. */
+/**
+ * Returns the index's epoch, which changes with each rebuild or replacement, and a revision after which the caller's
+ * plans have not changed; undefined if Redis does not answer.
+ */
 export async function readIndexState(
   { redis, names }: Store,
   { all, org }: Caller,
@@ -13,7 +16,7 @@ export async function readIndexState(
       redis.hmget(names.state, 'head', 'epoch'),
       all || org === undefined ? [] : redis.zrevrange(`${names.changes}:${org}`, 0, 0),
     ]);
-    // The stream may no longer have any change of the organization.
+    // If all of the organization's changes were trimmed from the stream, use the store's newest revision.
     return { revision: Number(newestOfOrg ?? head), epoch: Number(epoch) };
   } catch {
     return undefined;

@@ -10,7 +10,7 @@ import type { Store } from '../connection.ts';
 export class LeaseWatch {
   readonly #store: Store;
   readonly #key: string;
-  /** A new connection has missed what happened before it. */
+  /** The socket on which `WATCH` was sent. After a reconnect, the watch is gone and may have missed changes. */
   #watchingSocket: object | undefined;
 
   constructor(store: Store, lease: string) {

@@ -3,17 +3,18 @@ import { keepSubscribed } from '../keep-subscribed.ts';
 
 /*
  * Where only the API reads the index, it need not be up to date between searches. So with `IDLE_REFRESH_MS`, search
- * consumers collect changes for that long, until an API process tells them that a client looks at the index or its
- * progress. API processes always send these notices, so that they need not know the consumers' setting. Nothing stores
- * them: if one gets lost, the next one replaces it, and without any, changes become searchable after that time.
+ * consumers buffer changes for that long, unless an API process notifies them of a "look": a client searches, or asks
+ * about the progress of indexing. API processes always send these notices, so that they need not know the consumers'
+ * setting. Nothing stores them: if one gets lost, the next one replaces it, and without any, changes become searchable
+ * after `IDLE_REFRESH_MS`.
  */
 
-/** Interval of notices while clients look. */
+/** Minimum time between two notices from one API process. */
 const noticeEveryMs = 1_000;
-/** How long clients count as looking after a notice. */
+/** How long after a notice consumers keep indexing without the idle delay. */
 const looksForMs = 10_000;
 
-/** Longer than consumers take for the changes that they have collected while nobody looked. */
+/** Enough time for consumers to index the changes that they buffered while no client was searching. */
 export const collectedMs = 500;
 
 const toChannel = ({ names }: Pick<Store, 'names'>) => names.key('looks');
@@ -22,22 +23,22 @@ const toChannel = ({ names }: Pick<Store, 'names'>) => names.key('looks');
 export class LookNotices {
   readonly #store: Store;
   #sentMs = Number.NEGATIVE_INFINITY;
-  /** When consumers were told after a pause. */
+  /** When this process last sent a notice after a pause so long that consumers may have gone idle. */
   #wokenMs = Number.NEGATIVE_INFINITY;
 
   constructor(store: Store) {
     this.#store = store;
   }
 
-  /** Tells consumers that a client looks. Returns whether they may have collected changes until a moment ago. */
+  /** Tells consumers that a client is using the index. Returns whether they may still have buffered changes. */
   send(): boolean {
     const nowMs = performance.now();
     const agoMs = nowMs - this.#sentMs;
     if (agoMs >= noticeEveryMs) {
       this.#sentMs = nowMs;
-      // Another process may have sent the notice before.
+      // Assume that consumers were idle, although another process's notices may have kept them awake.
       if (agoMs > looksForMs - noticeEveryMs) this.#wokenMs = nowMs;
-      // Searches also work while Redis is unreachable.
+      // Errors are ignored, because searches must work while Redis is unreachable.
       this.#store.redis.publish(toChannel(this.#store), '').catch(() => {});
     }
     return nowMs < this.#wokenMs + collectedMs;
@@ -50,10 +51,10 @@ export class Looks {
   #noticedMs = performance.now();
   readonly #listeners = new Set<() => void>();
 
-  /** @param receiving a connection only for this */
+  /** @param receiving a connection that is dedicated to this subscription */
   constructor(store: Pick<Store, 'names'>, receiving: Blocking) {
     keepSubscribed(receiving, toChannel(store), (error) => {
-      // A user without the permission gets no notices.
+      // Subscribing fails if the Redis user lacks the permission for the channel.
       this.#isSubscribed = error === undefined;
     });
     receiving.on('close', () => {
@@ -66,12 +67,12 @@ export class Looks {
     });
   }
 
-  /** Whether a client looks at the index, or may do so without a notice. */
+  /** Whether a client has used the index recently. Always true without a subscription, since no notice can arrive. */
   get isSeen(): boolean {
     return !this.#isSubscribed || performance.now() < this.#noticedMs + looksForMs;
   }
 
-  /** Calls `listener` when a client begins to look, until the signal is aborted. */
+  /** Calls `listener` on the first notice after each idle period, until the signal is aborted. */
   onLook(listener: () => void, signal: AbortSignal): void {
     this.#listeners.add(listener);
     signal.addEventListener('abort', () => this.#listeners.delete(listener), { once: true });

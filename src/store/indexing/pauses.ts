@@ -9,7 +9,7 @@ export interface Pause {
   /** The part of the process that is paused. */
   readonly part: string;
   readonly reason: string;
-  /** Milliseconds of Redis' clock. */
+  /** When the pause began, in milliseconds of Redis' clock. */
   readonly sinceMs: number;
   /** When the process last reported the pause. */
   readonly seenMs: number;
@@ -56,7 +56,7 @@ function toField({ process, part }: Pick<Pause, 'process' | 'part'>): string {
   return `${process} ${part}`;
 }
 
-/** Only `notePause` writes this. */
+/** The cast is safe, because only `notePause` writes these values. */
 function parse(values: readonly string[]): Pause[] {
   return values.map((value) => JSON.parse(value) as Pause);
 }

@@ -9,11 +9,11 @@ import type { Drift } from './drift.ts';
 import { setNotes } from './notes.ts';
 import { type Rebuild, type RebuildAnswer, toRebuild } from './rebuild.ts';
 
-/** The pending work of a projection, and its oldest revision in decimal digits, if it is known. */
+/** The backlog of the search index or the history. `oldest` is its oldest revision in decimal digits, if known. */
 interface Work {
   readonly pending: number;
   readonly oldest?: string;
-  /** Failed, until redriven or written again. */
+  /** Number of rejected plans or revisions. They count until they are redriven or written again. */
   readonly failed: number;
 }
 
@@ -34,20 +34,20 @@ export interface Pipeline {
     readonly newest?: string;
   };
   readonly memory: Memory;
-  /** Changes that are not announced yet; no number if no relay has ever run. */
+  /** Changes that the relay has not published to RabbitMQ yet. `waiting` is absent if no relay has ever run. */
   readonly relay: { readonly waiting?: number; readonly oldest?: string };
   readonly deadLetters: { readonly stored: number; readonly bytes: number; readonly redriving: number };
   /** The rebuild that is requested or running. */
   readonly rebuild: Rebuild | undefined;
   /**
-   * Messages by queue, as the sweeping relay has counted them; undefined before the first count. `history` is the number
-   * of its pending revisions, which need no messages.
+   * Number of messages in each queue, as a relay last counted them; undefined before the first count. The history has
+   * no queue, so `history` is the number of its pending revisions.
    */
   readonly queues: Readonly<Record<string, number>> | undefined;
   readonly queuesSeenMs: number | undefined;
   /** When the loss of the history's index was detected, and the first revision that was not lost. */
   readonly historyLost?: { readonly atMs: number; readonly before: string };
-  /** Plans with a lost write that is neither recovered nor accepted; undefined before the first check. */
+  /** Number of plans with a lost write that no operator has recovered or accepted; undefined before the first check. */
   readonly lostPlans?: number;
   /** Undefined before the first run of anti-entropy. */
   readonly drift: Drift | undefined;
@@ -58,12 +58,12 @@ export async function writeGauges(store: Store, depths: Readonly<Record<string, 
   await setNotes(store, 'gauges', { ...depths, observedAt: redisNowMs(store) }, true);
 }
 
-/** Not a field of `gauges`, which released versions would report as a queue. */
+/** Stores the number of search consumers. In the hash `gauges`, earlier versions would report it as a queue. */
 export async function writeConsumers(store: Store, search: number): Promise<void> {
   await setNotes(store, 'gauges:consumers', { search, observedAt: redisNowMs(store) });
 }
 
-/** Returns undefined before the first count. Throws `Failure('unavailable')`. */
+/** Reads the number of search consumers; undefined before the first count. Throws `Failure('unavailable')`. */
 export async function readConsumers({ redis, names }: Store) {
   const { search, observedAt } = await mapRedisErrors(redis.hgetall(names.key('gauges:consumers')));
   return search === undefined ? undefined : { search: Number(search), seenMs: Number(observedAt) };
@@ -87,7 +87,7 @@ export async function readPipeline(store: Store): Promise<Pipeline> {
   const [answer, memory] = await mapRedisErrors(
     Promise.all([call(store, 'pipeline', group), readMemory(store)]),
   );
-  // The function returns JSON of this shape; hashes are lists of names and values in turn.
+  // The Lua function returns JSON of this shape, with each hash as a list of alternating names and values.
   const { gauges, drift, rebuild, ...numbers } = JSON.parse(String(answer)) as Omit<
     Pipeline,
     'memory' | 'queues' | 'queuesSeenMs' | 'rebuild' | 'drift'

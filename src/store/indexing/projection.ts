@@ -13,7 +13,10 @@ export interface PlanSnapshot {
   readonly bytes: number;
   /** Empty if the plan is unknown. */
   readonly org: string;
-  /** objectId → the revision that removed it. A first delivery omits objects that searches are known to lack. */
+  /**
+   * Objects to delete from the index: objectId → the revision that removed it from the plan. A first attempt omits
+   * those that searches are known not to show any more.
+   */
   readonly leaving: Readonly<Record<string, string>>;
   readonly bucket: number;
   readonly checksum: number;
@@ -24,21 +27,21 @@ export interface PlanSnapshot {
   readonly live: string;
   /** Name of the index that a rebuild fills next to it. */
   readonly next: string | undefined;
-  /** Highest version at which a repair may delete. */
+  /** Highest Elasticsearch document version that a repair may delete. */
   readonly horizon: string;
   /** W3C traceparent of the request that made the revision; empty for a repair. */
   readonly trace: string;
 }
 
-/** A plan to read. */
+/** A plan whose present (current) state is to be read. */
 export interface PresentRequest {
   readonly plan: string;
   /**
-   * Whether an earlier write of the plan may still arrive, of a consumer that died or a request that timed out. Then all
-   * recorded removals are read, because it may restore a removed object.
+   * Whether an earlier write of the plan may still reach the index, from a consumer that died or a request that timed
+   * out. That write could bring back a removed object, so all recorded removals are read.
    */
   readonly redelivered: boolean;
-  /** The claim on the plan; undefined if it was announced. */
+  /** The consumer's claim (lease) on the plan; undefined if the plan came in a message. */
   readonly claim?: string | undefined;
 }
 
@@ -47,9 +50,9 @@ const maxCallBytes = 1_048_576;
 const maxCallPlans = 100;
 
 /**
- * Reads the current state of plans in this order, each atomically: at least one, and no further one after `maxBytes` of
- * bodies and removals. So the result may be shorter than the list. It has undefined for a first delivery of a plan that
- * the index has already.
+ * Reads the current state of plans in this order, each atomically. It reads at least one, and stops after `maxBytes` of
+ * bodies and removals, so the result may be shorter than the list. An element is undefined if this is the plan's first
+ * delivery and it needs no write.
  */
 export async function readPresent(
   store: Store,
@@ -63,7 +66,7 @@ export async function readPresent(
       plan,
       redelivered ? '1' : claim === undefined ? '' : 'claim',
     ]);
-    // The function returns twelve values per plan, or an empty string.
+    // The Lua function returns twelve values per plan, or an empty string.
     const answer = (await call(store, 'present', Math.min(leftBytes, maxCallBytes), ...args)) as (
       | PresentRow
       | ''
@@ -75,13 +78,13 @@ export async function readPresent(
     for (const found of page) if (found) leftBytes -= found.bytes + 64 * Object.keys(found.leaving).length;
     if (leftBytes <= 0 || page.length === 0) break;
     const next = requests[read.length];
-    // The function stopped before a body that was larger than the rest of the limit.
+    // The Lua function stopped before a body that was larger than the rest of the limit.
     if (next !== undefined && page.length < wanted.length && leftBytes < maxCallBytes) break;
   }
   return read;
 }
 
-/** The third value lists objects and the revisions that removed them, in turn. */
+/** One plan in the reply of the Lua function. The list alternates objectIds and the revisions that removed them. */
 type PresentRow = readonly [string, string, readonly string[], ...string[]];
 
 function toSnapshot(plan: string, [revision, body, leaving, ...rest]: PresentRow): PlanSnapshot {
@@ -107,12 +110,12 @@ function toSnapshot(plan: string, [revision, body, leaving, ...rest]: PresentRow
   };
 }
 
-/** Returns the names of all generations that a plan must be written to. */
+/** Returns the names of all generations (physical indices) that a plan must be written to. */
 export function targetGenerations({ live, next }: Pick<PlanSnapshot, 'live' | 'next'>): readonly string[] {
   return [live, next].filter((index) => index !== undefined && index !== '') as string[];
 }
 
-/** Returns the generation that determines a plan's documents. */
+/** Returns the index for which a plan's documents are built: the new one during a rebuild, or else the live one. */
 export function newestGeneration({ live, next }: Pick<PlanSnapshot, 'live' | 'next'>): string {
   return next ?? live;
 }
@@ -130,13 +133,13 @@ interface Timings {
   readonly indexedMs: number;
 }
 
-/** A written plan without its large members: many plans wait for a refresh at a time. */
+/** A plan that was written to the index. It omits the large properties, because many plans await a refresh at once. */
 export interface WrittenPlan extends Omit<PlanSnapshot, 'body' | 'leaving'> {
-  /** The claim under which it was written; absent if it was announced. */
+  /** The claim (lease) under which the plan was written; absent if it came in a message. */
   readonly claim?: string;
-  /** Why the next generation rejected it; the live one has accepted it. */
+  /** Why the index that a rebuild is filling rejected the plan, although the live index accepted it. */
   readonly refusedByNext?: string;
-  /** Whether searches see all of it, without a further refresh. */
+  /** Whether searches already see all of the plan's documents, without a further refresh. */
   readonly isVisible?: boolean;
   readonly timings?: Timings;
 }
@@ -144,7 +147,7 @@ export interface WrittenPlan extends Omit<PlanSnapshot, 'body' | 'leaving'> {
 /** Maximum number of plans per call of `mark`, because a call blocks Redis. */
 const maxMarked = 250;
 
-/** Marks plans as searchable in the state `read`, in the given order. Stores their timings, if given. */
+/** Records that the plans are searchable as they were read, in the given order. Stores their timings, if given. */
 export async function mark(store: Store, read: readonly WrittenPlan[]): Promise<Marked[]> {
   const nowMs = performance.now();
   const seen = read.map(({ plan, revision, epoch, token, claim, refusedByNext: reason, timings }) => ({
@@ -158,15 +161,15 @@ export async function mark(store: Store, read: readonly WrittenPlan[]): Promise<
   }));
   const marked: Marked[] = [];
   for (const page of inGroups(seen, maxMarked)) {
-    // The function returns one word per plan.
+    // The Lua function returns one word per plan.
     marked.push(...((await call(store, 'mark', JSON.stringify(page))) as Marked[]));
   }
   return marked;
 }
 
 /**
- * Moves a plan from pending to failed, and stores a dead letter if it was claimed, since no message can become one.
- * Returns false if its state has changed since `read`.
+ * Moves a plan from pending to failed. For a claimed plan it also stores a dead letter, because RabbitMQ has no message
+ * to dead-letter. Returns false if the plan's state has changed since it was read.
  */
 export async function failPlan(
   store: Store,

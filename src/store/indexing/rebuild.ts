@@ -4,7 +4,7 @@ import { mapRedisErrors } from '../errors.ts';
 import { call, type FunctionName } from '../library.ts';
 import { setNotes } from './notes.ts';
 
-/** How a rebuild ended: `failed` if the next generation could not replace the live one. */
+/** How a rebuild ended: `failed` if the new index (the next generation) could not replace the live one. */
 export type RebuildOutcome = 'finished' | 'failed' | 'abandoned';
 
 export type RebuildState = 'wanted' | 'filling' | 'auditing' | 'swapping' | 'abandoning' | 'ended';
@@ -41,7 +41,7 @@ export interface Rebuild {
   readonly outcome: RebuildOutcome | undefined;
   /** Why it did not finish. */
   readonly reason: string | undefined;
-  /** Only the first ones, if there are too many. */
+  /** The plans that the new index has rejected. With `tooManyRejections`, the list is incomplete. */
   readonly rejections: readonly RebuildRejection[];
   readonly tooManyRejections: boolean;
 }
@@ -55,7 +55,7 @@ export async function requestRebuild(
   mapping: string,
   actor: string,
 ): Promise<{ readonly id: string; readonly isNew: boolean }> {
-  // The function returns these two strings.
+  // The Lua function returns these two strings.
   const [id, isNew] = (await mapRedisErrors(call(store, 'rebuild_request', mapping, actor))) as [
     string,
     string,
@@ -69,11 +69,11 @@ export async function requestRebuild(
  */
 export async function readRebuild(store: Store, id = ''): Promise<Rebuild | undefined> {
   const answer = await mapRedisErrors(call(store, 'rebuild_read', id));
-  // The function returns JSON of this shape.
+  // The Lua function returns JSON of this shape.
   return answer === null ? undefined : toRebuild(JSON.parse(String(answer)) as RebuildAnswer);
 }
 
-/** A rebuild as the functions return it: times and numbers as text, the rejections as plans and entries in turn. */
+/** A rebuild as Lua returns it. `record` has numbers as text, and `rejections` alternates plan IDs and JSON. */
 export interface RebuildAnswer
   extends Pick<Rebuild, 'id' | 'generation' | 'runs' | 'begun' | 'closed' | 'abandoning' | 'left'> {
   readonly record: Readonly<Record<string, string>>;
@@ -90,7 +90,7 @@ export function toRebuild({ record, rejections = [], ...state }: RebuildAnswer):
     requestedMs: Number(record['requestedAt']),
     beganMs: time('beganAt'),
     endedMs: time('endedAt'),
-    // Only the functions of a rebuild write it.
+    // The cast is safe, because only Planbase's Lua functions write this field.
     outcome: record['outcome'] as RebuildOutcome | undefined,
     reason: record['reason'],
     rejections: toRejections(rejections),
@@ -113,8 +113,8 @@ export function beginRebuild(store: Store, id: string): Promise<boolean> {
 }
 
 /**
- * Closes the next generation, because it is complete. Returns false while a plan must still be written or is rejected,
- * or while the rebuild is being abandoned.
+ * Marks the next generation as complete and about to go live. Returns false while a plan must still be written or is
+ * rejected, or while the rebuild is being abandoned.
  */
 export function closeRebuild(store: Store, id: string): Promise<boolean> {
   return succeeds(store, 'rebuild_close', id);
@@ -132,14 +132,14 @@ export function abandonRebuild(
   return succeeds(store, 'rebuild_abandon', id, outcome, reason);
 }
 
-/** Ends an abandoned rebuild after its index was removed, while searches use the live one. */
+/** Ends an abandoned rebuild after its index was removed. With `isRepeated`, it requests a new rebuild. */
 export function clearRebuild(store: Store, id: string, isRepeated = false): Promise<boolean> {
   return succeeds(store, 'rebuild_clear', id, isRepeated ? '1' : '');
 }
 
 /**
- * Makes the generation `seen`, which searches use already, the live one instead of `live`: a rebuild is complete, or
- * Redis was restored from before its end. Returns false if the state has changed meanwhile.
+ * Records that the generation `seen`, which searches use already, has replaced `live`. Either a rebuild is complete, or
+ * Redis was restored to a state before a rebuild ended. Returns false if the state has changed meanwhile.
  */
 export function adoptGeneration(store: Store, live: string, seen: string): Promise<boolean> {
   return succeeds(store, 'adopt_generation', live, seen);
@@ -162,7 +162,7 @@ async function succeeds(store: Store, name: FunctionName, ...args: string[]): Pr
 
 function toRejections(pairs: readonly string[]): RebuildRejection[] {
   return inGroups(pairs, 2).map(([plan = '', rejection = '']) => {
-    // Only the function `mark` writes this.
+    // The cast is safe, because only `reject` in `functions/rebuild.lua` writes this JSON.
     const { revision, reason } = JSON.parse(rejection) as Omit<RebuildRejection, 'plan'>;
     return { plan, revision, reason };
   });

@@ -9,7 +9,7 @@ import { readOldestPending } from '../reads.ts';
 
 /** The last replacement of the search index. */
 interface Replacement {
-  /** Null if there has been none. */
+  /** Identifies the replacement; null if the index was never replaced. */
   readonly id: string | null;
   readonly isRefilling: boolean;
 }
@@ -67,7 +67,7 @@ export class RefillGuard {
       this.#lastKnown = { id, isRefilling: refilling !== null };
       this.#readAtMs = performance.now();
     } catch {
-      // Searches also work while Redis is unreachable. No refill can begin or end without it.
+      // Keep the last known state, so that searches work while Redis is unreachable. No refill can begin or end then.
     }
     return this.#lastKnown;
   }

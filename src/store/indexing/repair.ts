@@ -15,9 +15,7 @@ export function requestRepairs(store: Store, plans: readonly string[]): Promise<
   return request((page) => call(store, 'request_repair', '', ...page), plans);
 }
 
-/**
- * Like `requestRepairs`, but in every generation: a rebuild waits for these repairs.
- */
+/** Like `requestRepairs`, but also adds the plans to the backfill queue, so that a rebuild waits for them. */
 export function requestWrites(store: Store, plans: readonly string[]): Promise<number> {
   return request((page) => call(store, 'request_repair', '1', ...page), plans);
 }

@@ -16,7 +16,7 @@ interface Waiter {
  */
 export class SharedPoll {
   readonly #read: (keys: readonly string[]) => Promise<readonly number[]>;
-  /** By key; those that were read longest ago come first. */
+  /** The waiters of each key. The keys that were read longest ago come first. */
   readonly #waiting = new Map<string, Set<Waiter>>();
   #isRunning = false;
 
@@ -97,7 +97,7 @@ export class SharedPoll {
       waiter.last = value;
       if (waiter.isDone(value)) waiter.resolve(value);
     }
-    // Move it behind the keys that were not read now.
+    // Move the key to the end of the map, so that the keys left out of this tick come first in the next.
     this.#waiting.delete(key);
     this.#waiting.set(key, waiters);
   }

@@ -13,12 +13,12 @@ import { collectedMs, LookNotices } from './looks.ts';
 import { SharedPoll } from './shared-poll.ts';
 
 const maxWaitMs = 5_000;
-/** A list of revisions that need not be current does not wait for a backlog. */
+/** How long `untilStored` waits. It is short, so that a backlog does not hold up reads that need not be current. */
 const maxStoringMs = 500;
-/** Older changes, in microseconds, belong to a backlog, for which a search does not wait. */
+/** A pending change that is older than this belongs to a backlog, for which a search without a token does not wait. */
 const maxCollectedAgeUs = 10_000_000;
 
-/** Waits on behalf of all requests of one process, with shared calls to Redis. */
+/** Lets requests wait until writes are indexed. All requests of a process share the polling of Redis. */
 export class Waits {
   readonly #store: Store;
   readonly #plans: SharedPoll;
@@ -32,7 +32,7 @@ export class Waits {
     this.#projections = new SharedPoll((scopes) => readOldestPending(store, scopes));
   }
 
-  /** Makes consumers hurry, because a client looks at the progress of its writes. */
+  /** Makes consumers index their buffered changes now, because a client asks about its writes (see `looks.ts`). */
   look(): void {
     this.#notices.send();
   }
@@ -55,7 +55,7 @@ export class Waits {
       const found = await readIndexing(this.#store, caller, plan);
       // If the plan was deleted long ago, or belongs to another organization now, this revision was indexed before.
       if (found === undefined || found.searchable >= Number(revision)) return 'searchable';
-      // If it is neither, Redis has lost the revision, or is replacing the index.
+      // If the plan is neither searchable nor failed, Redis has lost the revision, or the index is being replaced.
       return found.state === 'failed' ? 'failed' : 'pending';
     } catch (error) {
       // The write is durable, so it has not failed if its progress is unknown.
@@ -65,10 +65,10 @@ export class Waits {
   }
 
   /**
-   * Waits until a projection shows everything of the caller's organization, or of all if the caller sees all, up to
-   * `token`, the revision in the answer to a write. Does not wait for failed plans and revisions. Without a token, a
-   * search waits only for what consumers have collected while nobody looked. Throws `Failure('malformed-parameter')` for
-   * a token that no write has had, and `Failure('unavailable')`, also once `connection` is aborted.
+   * Waits until the search index or the history has all writes that the caller may see, up to `token`, the revision in
+   * the answer to a write. Does not wait for failed plans and revisions. Without a token, a search waits only for the
+   * changes that idle consumers have buffered (see `looks.ts`). Throws `Failure('malformed-parameter')` for a token
+   * that was never issued, and `Failure('unavailable')` on a timeout or once `connection` is aborted.
    */
   async untilVisible(
     projection: 'search' | 'history',
@@ -91,8 +91,8 @@ export class Waits {
   }
 
   /**
-   * Waits for a moment until the history has what the caller's organization has written so far. Its consumers hurry while
-   * somebody waits. Throws `Failure('unavailable')`.
+   * Waits briefly until the history has what the caller's organization has written so far. The wait also wakes the
+   * history consumers. Throws `Failure('unavailable')`.
    */
   async untilStored({ all, org }: Caller, connection: AbortSignal): Promise<void> {
     if (!all && org === undefined) return;
@@ -110,7 +110,7 @@ export class Waits {
       const isDone = (oldest: number) => oldest > head || oldest < head - maxCollectedAgeUs;
       await this.#projections.until(scope, isDone, collectedMs, [connection]);
     } catch {
-      // Searches also work while Redis is unreachable.
+      // Errors are ignored, because searches must work while Redis is unreachable.
     }
   }
 }
