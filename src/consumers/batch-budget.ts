@@ -14,8 +14,8 @@ const minBytes = 65_536;
 const maxMs = 2_000;
 
 /**
- * Adapts the size of batches to the load that the engines accept. The limits are halved after a batch that was too
- * large, that of bytes also after a slow one. They grow with each other batch, up to the configured maximum.
+ * Adapts the size of batches to the load that the engines accept. Both limits are halved after a batch that was too
+ * large, and the byte limit also after a slow one. Otherwise they grow, up to the configured maximum.
  */
 export class BatchBudget {
   readonly #max: BatchLimits;
@@ -40,7 +40,7 @@ export class BatchBudget {
     this.#shrinkBytes(used);
   }
 
-  /** Raises each limit of which a successful batch has used at least half, unless it was slow. */
+  /** Raises each limit of which a successful batch has used at least half. A slow batch lowers the byte limit. */
   grow(used: BatchLimits, tookMs = 0): void {
     if (used.plans >= this.#plans / 2) this.#plans = Math.min(this.#plans * growth, this.#max.plans);
     if (tookMs > maxMs) this.#shrinkBytes(used);

@@ -1,22 +1,22 @@
 import { delay } from '../lib/delay.ts';
 
-/** A change from an unacknowledged message, or a claimed plan, with functions to acknowledge or requeue it. */
+/** One request to index a plan: a change from an unacknowledged message, or a plan claimed from Redis. */
 export interface Delivery {
   /** The plan to write. */
   readonly key: string;
-  /** Decimal; `0` if the plan was announced without a particular change. */
+  /** The revision in decimal digits; `0` for a claimed plan, or if the message names no particular change. */
   readonly revision: string;
   readonly trace: string;
   /** Whether a client waits until the change is searchable. */
   readonly isUrgent: boolean;
   /**
-   * Whether the change may have been announced before. The earlier consumer may have died, and its bulk may still
-   * arrive.
+   * Whether the change may have been delivered before. The earlier consumer may have died, and its bulk request may
+   * still reach Elasticsearch.
    */
   readonly mayRepeat: boolean;
   /** Arrival time by `performance.now()`. */
   readonly deliveredMs: number;
-  /** The claim on the plan; absent if it was announced. */
+  /** The claim (lease) on the plan, from `search/claims.ts`; absent if the change came in a message. */
   readonly claim?: string;
   /** Handles a change that was rejected for its content, and acknowledges it. */
   reject(reason: string): Promise<void>;
@@ -31,7 +31,7 @@ export interface Delivery {
   lost(): boolean;
 }
 
-/** All deliveries with the same key, the plan. One write is enough for them. */
+/** All deliveries for the same plan. Indexing the plan once satisfies them all. */
 export interface DeliveryGroup {
   readonly key: string;
   /** At least one, in the order of arrival. */
@@ -48,7 +48,7 @@ export interface TakeOptions {
   readonly waitMs?: number;
   /** The time of `performance.now()` until which further deliveries are collected. */
   readonly collectUntil?: number;
-  /** If that time has passed, and several deliveries have arrived: how long to wait for more. */
+  /** How long to wait for more deliveries if `collectUntil` has passed and several plans are waiting. */
   readonly lingerMs?: number;
 }
 
@@ -73,7 +73,6 @@ export class BatchBuffer {
     return this.#lastTakenMs;
   }
 
-  /** Adds a delivery. */
   add(delivery: Delivery): void {
     this.#lastAddedMs = performance.now();
     const { key, mayRepeat } = delivery;
@@ -93,7 +92,7 @@ export class BatchBuffer {
     this.#notify();
   }
 
-  /** Removes the waiting group with the same key. Returns both as one group. */
+  /** Removes the buffered group with the same key as `group`, if any, and returns the two merged. */
   complete(group: DeliveryGroup): DeliveryGroup {
     const waiting = this.#groups.get(group.key);
     if (waiting === undefined) return group;

@@ -14,11 +14,12 @@ import { refreshAndMark, type WriteDeps, writeBatch } from './search/write-batch
 import type { StallReporter } from './stall-reporter.ts';
 
 /*
- * The loop of a consumer: writes announced changes, or claimed plans, to the index, in batches. Each lane has its own
- * loop.
+ * The loop of a search consumer, which writes plans to the index in batches. They come from RabbitMQ messages, or are
+ * claimed from Redis. Each lane (work queue) has its own loop: `quick` for small writes, and `bulk` for large plans and
+ * backlogs.
  *
- * 1. Take a batch of waiting changes, grouped by plan, and write it in one bulk.
- * 2. Refresh the index, and mark everything that was written before the refresh began.
+ * 1. Take a batch of waiting changes, grouped by plan, and write it in one bulk request ("bulk" for short).
+ * 2. Refresh the index, and mark as searchable in Redis everything that was written before the refresh began.
  * 3. Acknowledge the messages of which all changes are done.
  *
  * Nothing is searchable before a refresh, and a refresh costs as much as many writes. So changes that arrive before the
@@ -39,7 +40,7 @@ import type { StallReporter } from './stall-reporter.ts';
  */
 /** Maximum delay of a timer. An idle loop sleeps until a message arrives, because each wake-up takes CPU. */
 const idleMs = 2_147_483_647;
-/** Maximum bytes of bodies in a bulk of the bulk lane. Short bulks let those of the quick lane get a turn. */
+/** Maximum bytes of bodies in one request of the bulk lane, so that the quick lane's requests do not wait long. */
 const maxBulkLaneBytes = 1_048_576;
 /** The quick lane counts as in use for this time after its newest message. */
 const quickLaneMs = 2_000;
@@ -58,7 +59,7 @@ export interface BatchLoopDeps extends WriteDeps {
   readonly batchLingerMs: number;
   /** Without a backlog, this is the longest time between two refreshes. During a backlog, it is the shortest. */
   readonly refreshMs: number;
-  /** Time between two refreshes while nobody looks at the index. */
+  /** Time between two refreshes while no client is searching. */
   readonly idleRefreshMs: number;
   /** Tells whether anybody is reading the index. Without it, `idleRefreshMs` never applies. */
   readonly looks?: Looks | undefined;

@@ -2,8 +2,8 @@ import { backoffMs } from '../lib/retry.ts';
 import { type BatchBuffer, type DeliveryGroup, join } from './batch-buffer.ts';
 
 /**
- * Groups that an engine failed to write. They are retried with backoff, separately from other groups, so that a plan
- * that keeps failing delays no other.
+ * Plans that could not be indexed because Redis or Elasticsearch failed, each with its group of deliveries. They are
+ * retried with backoff, separately from other plans, so that one that keeps failing delays no other.
  */
 export class Retries {
   readonly #groups = new Map<string, DeliveryGroup>();
@@ -24,7 +24,7 @@ export class Retries {
     return [...this.#groups.values()];
   }
 
-  /** Merges groups with those of the same key that wait for a retry. Returns the other groups. */
+  /** Merges each group into the waiting retry of the same plan, if there is one. Returns the other groups. */
   absorb(groups: readonly DeliveryGroup[]): DeliveryGroup[] {
     return groups.filter((group) => {
       const own = this.#groups.get(group.key);
@@ -57,7 +57,7 @@ export class Retries {
    */
   record(tried: readonly DeliveryGroup[], failed: readonly DeliveryGroup[]): void {
     for (const { key } of tried) this.#groups.delete(key);
-    // Append them, so that groups that fail every time do not starve the others.
+    // Failed groups go to the end, so that those that fail every time do not starve the others.
     for (const group of failed)
       this.#groups.set(group.key, { failedMs: performance.now(), ...group, mayRepeat: true });
     if (this.isEmpty) {

@@ -1,9 +1,12 @@
-/** Maximum share of the time that refreshes take, together with their marks and, without a backlog, their bulks. */
+/**
+ * Maximum share of a consumer's time to spend on refreshes. That includes marking the plans as searchable and, without
+ * a backlog, the bulk request that carries the refresh.
+ */
 const maxShare = 0.2;
 const maxBacklogShare = 0.1;
 const maxBacklogMs = 30_000;
 
-/** Decides when a lane refreshes the index, unless a client waits. Times are those of `performance.now()`. */
+/** Decides when a consumer refreshes the index if no client is waiting. Times come from `performance.now()`. */
 export class RefreshSchedule {
   readonly #intervalMs: number;
   readonly #minWaitMs: () => number;
@@ -11,8 +14,8 @@ export class RefreshSchedule {
   #tookMs = 0;
 
   /**
-   * @param intervalMs time between two refreshes: at most, without a backlog; at least, with one
-   * @param minWaitMs returns how long the next refresh waits at least, without a backlog
+   * @param intervalMs the longest time between two refreshes without a backlog, and the shortest during one
+   * @param minWaitMs returns the shortest time between two refreshes without a backlog, which overrides `intervalMs`
    */
   constructor(intervalMs: number, minWaitMs = () => 0) {
     this.#intervalMs = intervalMs;
@@ -22,14 +25,14 @@ export class RefreshSchedule {
   /**
    * Returns when the next refresh is due.
    *
-   * @param hasBacklog whether there are always changes to be written
+   * @param hasBacklog whether more changes are already waiting to be written
    */
   dueMs(hasBacklog = false): number {
     if (!hasBacklog) {
       const waitMs = Math.min(this.#tookMs / maxShare, this.#intervalMs);
       return this.#startedMs + Math.max(waitMs, this.#minWaitMs());
     }
-    // Each refresh makes small segments, which Elasticsearch has to merge.
+    // Refresh less often during a backlog, because each refresh makes small segments that Elasticsearch must merge.
     return (
       this.#startedMs + Math.max(Math.min(this.#tookMs / maxBacklogShare, maxBacklogMs), this.#intervalMs)
     );
@@ -40,7 +43,7 @@ export class RefreshSchedule {
     this.#startedMs = nowMs;
   }
 
-  /** Records the end of the last refresh and its marks. */
+  /** Records that the last refresh has ended, and that its plans are marked as searchable. */
   end(nowMs: number): void {
     this.#tookMs = nowMs - this.#startedMs;
   }

@@ -5,7 +5,6 @@ import type { PartMeter, PauseMeter } from '../metrics/pauses.ts';
 import type { Store } from '../store/connection.ts';
 import { endPause, notePause, pauseLastsMs } from '../store/indexing/pauses.ts';
 
-/** Dependencies of a stall reporter. */
 export interface StallDeps {
   readonly store: Store;
   readonly logger: Logger;

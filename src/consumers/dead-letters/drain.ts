@@ -21,7 +21,6 @@ import { type Letter, toLetters } from './letter.ts';
  * the id of a letter follows from its queue and its message.
  */
 
-/** Dependencies of the drain. */
 interface DrainDeps extends DeadLetterBounds, StallDeps {
   readonly broker: Broker;
   /** Delay while there is no message, or no room. */
@@ -63,7 +62,7 @@ interface Held {
 async function takeOne(broker: Broker): Promise<Held | null | undefined> {
   const queue = broker.names.queue(deadQueue);
   const held = await broker.admin.run(async (channel) => {
-    // A quorum queue writes each get to disk, even if there is no message.
+    // Check the count first, because a quorum queue writes each `get` to disk, even if there is no message.
     const { messageCount } = await channel.checkQueue(queue);
     const message = messageCount > 0 && (await channel.get(queue));
     return message ? { channel, message } : null;
@@ -72,7 +71,7 @@ async function takeOne(broker: Broker): Promise<Held | null | undefined> {
   return held;
 }
 
-/** Stores the letters of a message. Returns false if the process shuts down before. */
+/** Stores the dead letters of a message. Returns false if the process shuts down first. */
 async function storeAll(
   deps: DrainDeps,
   pause: StallReporter,
@@ -86,7 +85,7 @@ async function storeAll(
   return true;
 }
 
-/** Stores a letter as soon as there is room. Returns false if the process shuts down before. */
+/** Stores a dead letter as soon as there is room. Returns false if the process shuts down first. */
 async function storeWhenRoom(
   deps: DrainDeps,
   pause: StallReporter,

@@ -92,7 +92,9 @@ const reasons: Readonly<Record<string, string>> = {
   expired: 'The message expired in its queue.',
 };
 
-/** Returns the `x-death` entry of a work queue. Retry queues add entries, too, which are no failures. */
+/**
+ * Returns the `x-death` entry of a work queue. Retry queues add entries, too, but those only mean that a delay ended.
+ */
 function findDeath(
   names: Names,
   queue: LetterQueue,

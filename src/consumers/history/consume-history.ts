@@ -21,23 +21,22 @@ import { type BatchDeps, storeRevisions } from './history-batch.ts';
  * Redis knows which revisions are pending, so the loop needs no queue, and has nothing to acknowledge. On SIGKILL its
  * claim expires, and another consumer stores the revisions again, which is harmless.
  *
- * A bulk costs Elasticsearch about as much for one revision as for many. So there is at most one in five seconds, unless
- * a client waits, or there is a backlog. For the same reason, bulks start at full size, and shrink only after one was
- * too large or timed out.
+ * A bulk request costs Elasticsearch about as much for one revision as for many. So there is at most one in five
+ * seconds, unless a client waits, or there is a backlog. For the same reason, requests start at full size, and shrink
+ * only after one was too large or timed out.
  */
 const gatherMs = 5_000;
 /** Expired claims and retried revisions are found after this time, even if nothing changes. */
 const idleMs = 2_000;
 
-/** Dependencies of a history consumer. */
 export interface HistoryConsumerDeps extends BatchDeps, StallDeps {
   /** A separate connection for blocking reads. */
   readonly blocking: Blocking;
-  /** Maximum number of revisions in one bulk. */
+  /** Maximum number of revisions in one bulk request. */
   readonly batchPlans: number;
-  /** Maximum total bytes of their bodies, if it is below 1 MiB. */
+  /** Maximum total bytes of the bodies in one bulk request. Values above 1 MiB count as 1 MiB. */
   readonly batchBytes: number;
-  /** Duration of a claim. */
+  /** How long claimed revisions are reserved for this consumer. */
   readonly leaseMs: number;
 }
 
@@ -47,7 +46,7 @@ export async function consumeHistory(deps: HistoryConsumerDeps, signal: AbortSig
   const maxBytes = Math.min(batchBytes, pageBytes);
   const budget = new BatchBudget({ plans: batchPlans, bytes: maxBytes }, maxBytes);
   const pause = new StallReporter(deps, 'history-consumer');
-  // Ends a blocking read.
+  // Disconnecting interrupts a blocking read at shutdown.
   signal.addEventListener('abort', () => blocking.disconnect(), { once: true });
   let failures = 0;
   while (!signal.aborted) {
@@ -62,7 +61,7 @@ export async function consumeHistory(deps: HistoryConsumerDeps, signal: AbortSig
       if (isIdle && !claimed.hasMore) {
         await failpoint('history.wait', () => untilChanged(store, blocking, claimed.head, idleMs));
       } else if (isIdle || !claimed.hasMore) {
-        // If there are others, another consumer has claimed them.
+        // If any revisions are still pending, another consumer has claimed them.
         const leftMs = startedMs + gatherMs - performance.now();
         await failpoint('history.gather', () => untilAwaited(store, blocking, leftMs));
       }

@@ -23,8 +23,8 @@ export interface BatchDeps extends BulkDeps {
 }
 
 /**
- * Writes claimed revisions to the history in one bulk, marks them in Redis and ends the claim. Each succeeds or fails
- * independently. Throws if an engine fails; what was not marked is still pending.
+ * Writes claimed revisions to the history in one bulk request, marks them as stored in Redis, and ends the claim. Each
+ * succeeds or fails independently. Throws if an engine fails; what was not marked is still pending.
  */
 export async function storeRevisions(deps: BatchDeps, claimed: Claimed): Promise<void> {
   const { store, projecting, logger } = deps;

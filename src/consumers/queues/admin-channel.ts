@@ -6,8 +6,8 @@ const closeTimeoutMs = 1_000;
 
 /**
  * A connection to the broker by amqplib, for commands that Rascal lacks, or runs only when it connects: checking and
- * binding queues, reading their depths, getting a single message. It connects on first use, and again after a failure. It
- * never publishes, because the broker blocks connections that publish during an alarm.
+ * binding queues, reading their depths, getting a single message. It connects on first use, and again after a failure.
+ * It never publishes, because the broker blocks connections that publish during an alarm.
  */
 export class AdminChannel {
   readonly #url: string;

@@ -26,8 +26,8 @@ export function readAnnouncements(content: unknown): readonly Announcement[] | s
 }
 
 /**
- * Returns a message with only one of the changes of a message. It always has the same id, so that its dead letter is
- * stored once.
+ * Extracts the change at `index` into a message of its own. The new message's id is deterministic, so that its dead
+ * letter is stored only once, even after a redelivery.
  */
 export function toSingleMessage(
   message: MessageData,

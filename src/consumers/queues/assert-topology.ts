@@ -1,7 +1,7 @@
 import { BrokerAsPromised } from 'rascal';
 import { assertingConfig, type Missing, type RascalDeps } from './rascal-config.ts';
 
-/** A broker that is frozen or has an alarm does not respond. */
+/** The timeouts are needed because a broker that is frozen, or has a memory or disk alarm, does not respond. */
 const timeoutMs = 10_000;
 const closeTimeoutMs = 1_000;
 

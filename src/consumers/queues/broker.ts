@@ -10,7 +10,7 @@ import { type ReconcilerDeps, TopologyReconciler } from './topology-reconciler.t
 
 reportClosedConnections();
 
-/** A broker that is frozen or has an alarm does not respond to a close. */
+/** Limits the wait for a close, to which a broker does not respond if it is frozen or has a memory or disk alarm. */
 const closeTimeoutMs = 2_000;
 
 /** The broker accepts no messages while it has an alarm (memory or disk). */
@@ -18,7 +18,7 @@ export class BrokerBlockedError extends Error {
   override readonly name = 'BrokerBlockedError';
 }
 
-/** The connection of a process to RabbitMQ. It restores itself, and missing queues, exchange and bindings. */
+/** A process's connection to RabbitMQ. It reconnects, and re-creates a missing exchange, queue or binding. */
 export class Broker {
   readonly names: Names;
   readonly rascal: BrokerAsPromised;

@@ -4,10 +4,10 @@ type Done = (error: unknown, result?: Connection) => void;
 
 /**
  * amqplib throws instead of calling back when a connection or channel is closed (seen: 2.4), and Rascal does not expect
- * that (seen: 21.0). It notices a closed connection one turn of the event loop late. If it opens a channel in that turn,
- * it never opens one again, not even after reconnecting. It also closes channels and requeues messages in timers, where
- * an exception would end the process. This makes amqplib call back with the error. Rascal does not reveal its
- * connections, so it replaces the function that opens them.
+ * that (seen: 21.0). Rascal notices a closed connection one turn of the event loop late. If it opens a channel in that
+ * turn, it never opens one again, not even after reconnecting. It also closes channels and requeues messages in timers,
+ * where an exception would end the process. This function patches amqplib to call back with the error. It wraps
+ * `amqplib.connect`, because Rascal does not expose its connections.
  */
 export function reportClosedConnections(): void {
   const { connect } = amqplib;
@@ -47,7 +47,8 @@ function callBackIfClosed<Method extends string, Result>(
       if (!(error instanceof Error && error.name === 'IllegalOperationError')) throw error;
       const done = args.at(-1);
       if (typeof done !== 'function') return undefined;
-      // Closing has succeeded. Rascal must notice the loss first, or it would look for a connection that it has dropped.
+      // Closing what is already closed counts as a success. The callback is deferred so that Rascal notices the lost
+      // connection first. Otherwise, Rascal would look for a connection that it has dropped.
       return method === 'close' ? setImmediate(() => done(null)) : done(error);
     }
   };

@@ -14,8 +14,9 @@ const confirmTimeoutMs = 10_000;
 const connectTimeoutMs = 5_000;
 const vhost = '/';
 /**
- * The broker gives small writes to the consumer with the highest priority, until it has `prefetch` messages. One process
- * with all of them needs fewer bulks and refreshes than several with a part each.
+ * This process's consumer priority in the quick lane. The broker delivers to the consumer with the highest priority
+ * until that one has `prefetch` messages. One process with all messages needs fewer bulk requests and refreshes than
+ * several with a part each.
  */
 const priority = Math.floor(Math.random() * 1_000_000);
 
@@ -38,8 +39,9 @@ export interface Missing {
 
 /**
  * Returns the Rascal configuration of a process: publications, subscriptions, and the topology to validate them. Rascal
- * must not assert queues here, since it would do so at every reconnect: without the lease, and before the loss of a
- * queue is recorded. It must not assert bindings either, since it could not reconnect while a queue is missing.
+ * must not assert (declare) queues here, since it would do so at every reconnect. That would bypass
+ * `topology-reconciler.ts`, which first takes a lease and records the queue's loss. Rascal must not assert bindings
+ * either, since it could not reconnect while a queue is missing.
  */
 export function sessionConfig(deps: RascalDeps): object {
   const { names, retryDelaysMs, prefetch, brokerHeartbeatS } = deps;

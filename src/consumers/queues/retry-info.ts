@@ -12,7 +12,7 @@ export interface RetryInfo {
 
 /** Header with the retry information. */
 export const retryInfoHeader = 'x-planbase-retry';
-/** Header of a part of a split message, which earlier versions have sent. */
+/** Earlier versions could split a message into several, and marked each part with this header. */
 const repeatedHeader = 'x-planbase-repeated';
 
 /** Returns the retry information in the headers; undefined if there is none, or it is malformed. */

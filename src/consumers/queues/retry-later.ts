@@ -22,7 +22,7 @@ import { deadQueue, retryQueue } from './topology.ts';
  * once, without reason and retries.
  */
 const retryDelayMs = 1_000;
-/** The header must fit into one frame together with all others. */
+/** The reason goes into a header, and all headers of a message must fit into one AMQP frame. */
 const maxReasonBytes = 2_000;
 
 /** A message to forward and then acknowledge. */
@@ -48,7 +48,9 @@ export function deadLetter(broker: Broker, held: Held, reason: string): Promise<
   return forward(broker, deadQueue, held, nextAttempt(held.message, reason));
 }
 
-/** Requests repairs of the plans in a message, and acknowledges it: then consumers claim the plans. */
+/**
+ * Gives up on a message: requests repairs of its plans, so that consumers claim them from Redis, and acknowledges it.
+ */
 export function leaveToClaims(
   store: Store,
   held: Pick<Held, 'ack' | 'lost'>,

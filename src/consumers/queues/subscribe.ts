@@ -19,17 +19,18 @@ import { type Lane, workQueue } from './topology.ts';
  *
  * A subscription is lost when the broker cancels it, or when its connection, channel or queue is gone. As after a
  * SIGKILL, the broker then redelivers all unacknowledged messages. Those that wait are dropped from the buffer; those
- * in flight are still processed, but not acknowledged. If the queue was deleted with its messages, their plans are still
- * pending in Redis, and are claimed.
+ * in flight are still processed, but not acknowledged. If the queue was deleted with its messages, their plans are
+ * still pending in Redis, and are claimed.
  */
 const maxBackoffMs = 2_000;
 /**
- * Number of deliveries after which a message is left to claims. One of its plans may be crashing every consumer, and would
- * delay the others. If restarts or a long outage were the cause, this is harmless.
+ * Number of deliveries after which a message is given up, and consumers claim its plans from Redis instead. One of them
+ * may be crashing every consumer, and would delay the others. If restarts or a long outage were the cause, this is
+ * harmless.
  */
 const maxDeliveries = 10;
 
-/** A subscription until it is lost. */
+/** One subscription to the queue. Resubscribing starts a new session. */
 interface Session {
   /** Resolves with the reason of the loss. */
   readonly lost: Promise<string>;
@@ -112,7 +113,7 @@ async function open(deps: SubscribeDeps, buffer: BatchBuffer, queue: string): Pr
   subscription.on('message', (message: Message, content: unknown, ackOrNack: AckOrNack) => {
     const changes = readAnnouncements(content);
     if (typeof changes === 'string') return rejectUnreadable(message, ackOrNack, changes);
-    // A claim would not write a plan that was rejected.
+    // The retry of a rejected plan must keep its message, because claims skip failed plans.
     if (countDeliveries(message.properties) >= maxDeliveries && !isRepeated(message.properties)) {
       logger.warn(
         { queue, changes: changes.length },
@@ -132,7 +133,7 @@ async function open(deps: SubscribeDeps, buffer: BatchBuffer, queue: string): Pr
         trace,
         isUrgent: waits,
         deliveredMs,
-        // Earlier versions announce plans again with the revision 0.
+        // Revision 0 marks a repeated announcement from an earlier version of Planbase.
         mayRepeat: isRedelivery || revision === '0',
         reject: (reason) =>
           retryLater(deps, { message: toSingleMessage(message, changes, index), ...part }, reason),

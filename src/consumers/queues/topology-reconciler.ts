@@ -107,7 +107,7 @@ export class TopologyReconciler {
     return depths;
   }
 
-  /** Each search consumer subscribes once to this queue. Rejects if the broker is unreachable. */
+  /** Counts the search consumers by their subscriptions to the queue `search`. Rejects if the broker is unreachable. */
   async countConsumers(): Promise<number> {
     const found = await failpoint('topology.check', () =>
       this.#admin.run((channel) => channel.checkQueue(this.#deps.names.queue('search'))),
@@ -137,13 +137,13 @@ export class TopologyReconciler {
 
   async #createMissing(): Promise<void> {
     const { losses, logger } = this.#deps;
-    // Another process may have created some of it meanwhile.
+    // Check again, because another process may have created some parts before this one got the lease.
     const missing = await this.#findMissing();
     const names = missing.queues.map(({ name }) => name);
     for (const queue of names)
       await failpoint('topology.lost', () => losses.note(queue)).catch(blame('Redis'));
     await failpoint('topology.assert', () => assertTopology(this.#deps, missing));
-    // A broker that has nothing yet is new.
+    // If everything was missing, the broker is new, which deserves no warning.
     const isNew = missing.exchange && names.length === this.#queues.length;
     if (missing.exchange || names.length > 0)
       logger[isNew ? 'info' : 'warn']({ exchange: missing.exchange, queues: names }, 'topology repaired');

@@ -6,8 +6,8 @@ import type { Names } from '../../names.ts';
  */
 
 /**
- * The lanes, each with a work queue. Large plans, and plans of an organization with a backlog, use the bulk lane, so that
- * they do not delay others.
+ * The lanes, each with a work queue. Large plans, and plans of an organization with a backlog, use the bulk lane, so
+ * that they do not delay others.
  */
 export const lanes = ['quick', 'bulk'] as const;
 export type Lane = (typeof lanes)[number];
@@ -50,8 +50,8 @@ export interface QueueDeclaration {
 export const deliveryLimit = 100;
 
 /**
- * RabbitMQ 4 drops messages after 20 redeliveries unless a queue has a limit, and versions before it do not know -1. A
- * dead letter returns to its queue whenever Redis has no room for it.
+ * Stands for "unlimited", because a dead letter is redelivered whenever Redis has no room for it. RabbitMQ 4 drops
+ * messages after 20 redeliveries unless a queue sets its own limit, and earlier versions do not support -1.
  */
 const noDeliveryLimit = 1_000_000_000;
 
@@ -92,7 +92,7 @@ export function declarations(names: Names, retryDelaysMs: readonly number[]): Qu
   ];
 }
 
-/** Returns what each work queue receives from the exchange, in the words of Rascal. */
+/** Returns the binding of each work queue to the exchange, in Rascal's format. */
 export function listBindings(names: Names): {
   readonly source: string;
   readonly destination: string;

@@ -10,7 +10,10 @@ import type { Broker } from '../queues/broker.ts';
 import type { RascalDeps } from '../queues/rascal-config.ts';
 import { declarations } from '../queues/topology.ts';
 
-/** The queues of the history in earlier versions. `history` is the last to be deleted, because its absence ends the work. */
+/**
+ * The history's queues in earlier versions. `history` must be deleted last, because `deleteHistoryQueues` takes its
+ * absence to mean that all are gone.
+ */
 const listHistoryQueues = (retryDelaysMs: readonly number[]): string[] => [
   ...retryDelaysMs.map((delayMs) => `history.retry.${delayMs}`),
   'history.bulk',
@@ -24,8 +27,8 @@ interface BrokerDeps {
 }
 
 /**
- * Deletes the queues of a store that was upgraded from format 1. Their names had no prefix. Nobody consumes them, but the
- * exchange would fill them. Their messages may be lost: everything that they announce is still pending or failed in
+ * Deletes the queues of a store that was upgraded from format 1. Their names had no prefix. Nobody consumes them, but
+ * the exchange would fill them. Their messages may be lost: everything that they announce is still pending or failed in
  * Redis, and the creation of the new queues starts new attempts.
  */
 export async function deleteFormerQueues({
@@ -51,9 +54,9 @@ export async function deleteFormerQueues({
 
 /**
  * Deletes the queues from which the history consumers of earlier versions get their work, unless such a consumer still
- * runs. Their dead letters are moved to Redis before. Other messages are not needed, because their revisions are pending
- * in Redis; rejected ones, which may have waited for a retry, become pending again. Processes of earlier versions create
- * the queues again, so call this repeatedly. Returns whether they were there.
+ * runs. Their dead letters are moved to Redis before. Other messages are not needed, because their revisions are
+ * pending in Redis; rejected ones, which may have waited for a retry, become pending again. Processes of earlier
+ * versions create the queues again, so call this repeatedly. Returns whether they were there.
  */
 export async function deleteHistoryQueues(deps: BrokerDeps): Promise<boolean> {
   const { store, broker } = deps;

@@ -3,7 +3,7 @@ import type { Metrics, SnapshotGauge } from '../../metrics/metrics.ts';
 import type { Store } from '../../store/connection.ts';
 import { type Pipeline, readPipeline } from '../../store/indexing/pipeline.ts';
 
-/** Revisions are microseconds of Redis' clock. */
+/** Returns a revision's age in seconds. A revision is the time of its commit, in microseconds of Redis' clock. */
 function ageS({ nowMs }: Pipeline, oldest: string | undefined): number {
   return oldest === undefined ? 0 : Math.max(nowMs - Number(oldest) / 1_000, 0) / 1_000;
 }
@@ -153,10 +153,11 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
 ];
 
 /**
- * Registers the gauges of the state that all processes share, read as one snapshot. Only the relay that sweeps reports
- * them, so that sums over all processes are correct. They are absent while Redis is unreachable.
+ * Registers the gauges of the state that all processes share, read as one snapshot. Only the relay that holds the
+ * sweeper's lease reports them, so that sums over all processes are correct. They are absent while Redis is
+ * unreachable.
  *
- * @param leading whether this process is the relay that sweeps
+ * @param leading whether this process holds that lease
  * @param streamBytes maximum size of the stream
  */
 export function measurePipeline(

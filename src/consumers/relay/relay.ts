@@ -48,7 +48,10 @@ const maxBackoffMs = 2_000;
 const maxQuickPending = 1_000;
 /** Maximum total size of those pending plans, estimated as if each were as large as the announced plan. */
 const maxQuickPendingBytes = 524_288;
-/** The bulk lane is first in, first out. It counts as congested if other organizations have more pending plans than this. */
+/**
+ * The bulk lane is first in, first out. It counts as congested if other organizations have more pending plans than
+ * this.
+ */
 const maxPlansAhead = 100;
 /**
  * While the bulk lane is congested, an organization may use the quick lane with up to this many pending bytes, so that
@@ -64,7 +67,6 @@ interface Batch {
   readonly changes: readonly Change[];
 }
 
-/** Dependencies of the relay. */
 export interface RelayDeps extends StallDeps {
   /** A separate connection for blocking reads. */
   readonly blocking: Blocking;
@@ -162,9 +164,9 @@ async function announceAll(
 }
 
 /**
- * Groups changes by lane, and splits each lane into messages within their limits. Keeps the order of a lane. Large plans,
- * and those of an organization with a backlog, use the bulk lane, so that they do not delay others. But a small backlog
- * never lines up behind a large one.
+ * Groups changes by lane, and splits each lane into messages within their limits. Keeps the order of a lane. Large
+ * plans, and those of an organization with a backlog, use the bulk lane, so that they do not delay others. But a small
+ * backlog never lines up behind a large one.
  */
 export function groupBatches(changes: readonly Change[], { total, byOrg }: Backlogs): Batch[] {
   const toLane = ({ org, size }: Change): Lane => {

@@ -11,18 +11,17 @@ import { type StallDeps, StallReporter } from '../stall-reporter.ts';
 import { deleteHistoryQueues } from './former-queues.ts';
 
 /*
- * The sweeper removes what is no longer needed: data about old deletions, pauses of dead processes, and the queues of
- * earlier versions. It also stores the depths of all queues, and the number of consumers. Only the relay that holds the
- * lease sweeps. On SIGKILL the lease expires, and another relay continues.
+ * The sweeper removes what is no longer needed: data about old deletions, the stall reports of dead processes, and the
+ * queues of earlier versions. It also stores the depths of all queues, and the number of consumers. Only the relay that
+ * holds the lease sweeps. On SIGKILL the lease expires, and another relay continues.
  */
 /** Plans that one call of `forgetRemoved` checks. */
 const maxForgotten = 500;
 /** Maximum number of calls of `forgetRemoved` in one round. */
 const maxForgets = 100;
-/** RabbitMQ logs each question for a missing queue as an error. */
+/** How often to look for earlier versions' queues. This is rare, because RabbitMQ logs an error for a missing queue. */
 const formerQueuesEveryMs = 600_000;
 
-/** Dependencies of the sweeper. */
 export interface SweeperDeps extends StallDeps {
   readonly broker: Broker;
   readonly name: string;

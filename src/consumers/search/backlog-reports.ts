@@ -5,21 +5,27 @@ import { reportBacklog } from '../../store/indexing/claims.ts';
 import type { DeliveryGroup } from '../batch-buffer.ts';
 
 /*
- * A plan stays pending if its message is lost, but also if Elasticsearch is slow. Claiming it in the second case would
- * write it twice, and slow the cluster further. So a lane that has fallen behind keeps reporting its oldest change to
- * Redis, and claims take only plans that are older than all reported changes.
+ * A plan stays pending if its message is lost, and consumers then claim it from Redis (`claims.ts`). But it also stays
+ * pending if Elasticsearch is slow, and a claim would then write it twice, and slow the cluster further. So a lane
+ * (work queue) that has fallen behind keeps reporting its oldest change to Redis, and claims take only plans that are
+ * older than all reported changes.
  *
  * If the process dies or freezes, its last report expires before `SWEEP_AFTER_MS` has passed.
  */
 /** The time between two reports, and the time for which one is valid, as multiples of `SWEEP_AFTER_MS`. */
 const intervalFactor = 0.25;
 const validFactor = 0.75;
-/** Failing work is left to claims after this multiple of `SWEEP_AFTER_MS`. By default, a bulk request times out earlier. */
+/**
+ * Work that has been failing for this multiple of `SWEEP_AFTER_MS` is no longer reported, so that other consumers claim
+ * it. By default, a bulk request times out earlier.
+ */
 const patienceFactor = 4;
 
-/** The loop of a lane, as far as reports need it. */
+/** The part of a lane's `BatchLoop` that reports need. */
 export interface WorkingLane {
-  /** Returns the changes that the lane is about to write or mark, without work that has been failing for `patienceMs`. */
+  /**
+   * Returns the changes that the lane is about to write or mark, without work that has been failing for `patienceMs`.
+   */
   listUpcoming(patienceMs: number): readonly DeliveryGroup[];
 }
 

@@ -6,8 +6,8 @@ import { BatchBuffer, type DeliveryGroup, type TakeOptions } from '../batch-buff
 import { keepReportingBacklog, type WorkingLane } from './backlog-reports.ts';
 
 /**
- * Minimum and maximum duration of a claim, as multiples of a lease. Plans must be marked before, or others write them
- * again. So a claim lasts at least three times as long as the last one needed.
+ * Minimum and maximum duration of a claim, as multiples of `leaseMs`. Its plans must be indexed before it expires, or
+ * other consumers write them again. So within these bounds, a claim lasts three times as long as the last one took.
  */
 const minClaimLeases = 6;
 const maxClaimLeases = 30;
@@ -18,7 +18,6 @@ const neverMs = 1e12;
 /** The share of a batch that a consumer with a backlog of its own fills with overdue plans. */
 const busyShare = 0.1;
 
-/** Dependencies of `Claims`. */
 export interface ClaimsDeps {
   readonly store: Store;
   readonly searching: SearchMeter;
@@ -27,19 +26,19 @@ export interface ClaimsDeps {
   readonly sweepAfterMs: number;
   /** Maximum time between two claims. */
   readonly sweepEveryMs: number;
-  /** Whether so many announced changes wait that others may wait elsewhere, too. */
+  /** Whether this consumer has so many messages waiting that other consumers may have a backlog, too. */
   hasBacklog(): boolean;
 }
 
 /**
  * Plans that a search consumer must write although no message has reached it: those of a rebuild, repairs, and plans
- * that stay pending. They come from Redis, so that plans become searchable while the broker is down. Their claim is to
- * them what an unacknowledged message is to announced plans: if the process dies, it expires, and another one takes them.
+ * that stay pending. They come from Redis, so that plans become searchable while the broker is down. The consumer takes
+ * them under a claim, which is a lease: if the process dies, the claim expires, and another process takes the plans.
  *
  * Plans in a backlog that a consumer has reported (`backlog-reports.ts`) are not overdue. But a report takes a moment,
  * and 1.6.0 makes none, so a consumer that has a backlog itself takes only a few overdue plans at a time. An idle one
- * sleeps until the next plan can be overdue. Plans that an engine fails to write are given back after half of their
- * time, so that an expired claim means that its process has died.
+ * sleeps until the next plan can be overdue. Plans that an engine fails to write are given back halfway through the
+ * claim, so that an expired claim means that its process has died.
  */
 export class Claims extends BatchBuffer {
   readonly #deps: ClaimsDeps;
@@ -90,7 +89,7 @@ export class Claims extends BatchBuffer {
     const maxClaimMs = maxClaimLeases * leaseMs;
     const claimMs = Math.min(Math.max(3 * this.#neededMs, minClaimLeases * leaseMs), maxClaimMs);
     this.#firstMs ??= nowMs;
-    // After a start, the messages of overdue plans are still arriving.
+    // Claim no overdue plans just after a start, because their messages may still be arriving.
     const isNew = nowMs < this.#firstMs + sweepAfterMs;
     const overdueMs = isNew ? neverMs : sweepAfterMs;
     const overdueLimit = hasBacklog() ? Math.ceil(limit * busyShare) : limit;
@@ -124,7 +123,8 @@ export class Claims extends BatchBuffer {
       isUrgent,
       ack: () => {
         this.#neededMs = performance.now() - deliveredMs;
-        // If the plan was marked, its claim has ended. Otherwise, it was only rewritten in Redis.
+        // Marking a plan as searchable ends its claim. But after a version conflict, the plan was only recommitted in
+        // Redis, and is still claimed.
         giveBack();
       },
       requeue: giveBack,
@@ -132,7 +132,7 @@ export class Claims extends BatchBuffer {
         if (performance.now() > endsMs) giveBack();
         return !isHeld;
       },
-      // Redis has stored a dead letter with the failure.
+      // There is no message to forward, and `failPlan` has already stored a dead letter.
       async reject() {},
     });
   }

@@ -30,8 +30,8 @@ export async function consumeClaims(
 }
 
 /**
- * Runs the loop of one lane until the signal is aborted; then finishes the batch in flight, and requeues waiting messages.
- * If an engine fails at that time, those in flight are requeued, too.
+ * Runs the loop of one lane until the signal is aborted; then finishes the batch in flight, and requeues waiting
+ * messages. If an engine fails at that time, those in flight are requeued, too.
  *
  * @param feeding the lane's subscription, which ends when the lane gets no more changes; absent for claimed plans
  */
@@ -44,7 +44,7 @@ async function runLoop(deps: BatchLoopDeps, lane: Lane, signal: AbortSignal, fee
     if (!(error instanceof ShutdownError)) throw error;
     deps.logger.info({ lane, reason: error.message }, 'requeued unacknowledged messages');
   } finally {
-    // The lane retries nothing any more, so its pause is over.
+    // The lane retries nothing any more, so stop reporting it as stalled.
     await deps.lanePauses[lane].end();
   }
   loop.requeue();

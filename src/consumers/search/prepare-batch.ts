@@ -22,13 +22,13 @@ import {
 } from './version-conflicts.ts';
 
 /**
- * Maximum size of a bulk, as a multiple of the bytes of bodies that a batch may read. The documents of a small plan
- * take about four times its body; removals take more. Plans that do not fit are left to the next batch.
+ * Maximum size of a bulk request, as a multiple of the bytes of bodies that a batch may read. The documents of a small
+ * plan take about four times its body; removals take more. Plans that do not fit are left to the next batch.
  */
 const maxInflation = 6;
 const noDocuments: FoundDocuments = new Map();
 
-/** Generation → its mapping. */
+/** The name of a generation (a physical search index) → its mapping. */
 type GenerationMappings = ReadonlyMap<string, GenerationMapping>;
 
 /** Dependencies of `writeBatch`. */
@@ -55,9 +55,9 @@ export interface PreparedBatch {
 }
 
 /**
- * Reads the current state of as many plans as fit into `maxBytes`, at least one, and encodes their steps. Omits plans
- * that need no write, and those that were rewritten in Redis because of a version conflict. Throws if an engine fails,
- * and `MappingMismatchError`.
+ * Reads the current state of as many plans as fit into `maxBytes`, at least one, and encodes their bulk actions
+ * (steps). Omits plans that need no write, and those that were rewritten in Redis because of a version conflict. Throws
+ * if an engine fails, and `MappingMismatchError`.
  */
 export async function prepare(
   deps: BatchDeps,
@@ -145,7 +145,7 @@ async function findDocumentsToRepair(
  *    the id and shard of an object in the tree.
  * 2. Index each object of the tree at the plan's revision. A generation of an older version of Planbase gets only the
  *    fields of its mapping.
- * 3. Delete each leaving object at the revision that removed it.
+ * 3. Delete each object that was removed from the plan (`leaving`), at the revision that removed it.
  */
 function stepsFor(
   snapshot: PlanSnapshot,

@@ -10,7 +10,7 @@ import { type PlanSnapshot, touch } from '../../store/indexing/projection.ts';
  */
 const maxAheadUs = 600_000_000;
 
-/** Generation → the documents of a plan that a repair has found there. */
+/** Index name → the documents of a plan that a repair has found there. */
 export type FoundDocuments = ReadonlyMap<string, readonly Found[]>;
 
 /** A document in an index, possibly deleted, whose version is higher than the plan's revision. */

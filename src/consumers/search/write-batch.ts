@@ -47,7 +47,8 @@ interface Written {
  * A plan that only the next generation rejects counts as written, with the reason in `refusedByNext`. Plans in none of
  * the lists need no write: the index had them already, or they had a version conflict and were rewritten in Redis.
  *
- * `isRefreshing`: whether the bulk should refresh the shards that it writes to. Each plan's `isVisible` has the outcome.
+ * `isRefreshing`: whether the bulk should refresh the shards that it writes to. Each plan's `isVisible` has the
+ * outcome.
  *
  * Throws if an engine fails before the bulk, and `MappingMismatchError` if the newest generation is of another version
  * of Planbase.
@@ -79,8 +80,8 @@ export async function writeBatch(
 }
 
 /**
- * Steps 4 and 5 of the search projection: refreshes the generations of all plans that are not visible yet, and marks
- * the plans. Throws `IndexNotFoundError`.
+ * Steps 4 and 5 of the search projection: refreshes the indices of all plans that are not visible yet, and marks the
+ * plans as searchable in Redis. Throws `IndexNotFoundError`.
  */
 export async function refreshAndMark(
   { store, search, searching, claims }: WriteDeps,
@@ -160,8 +161,8 @@ async function settlePlans(
     try {
       const outcome = conflicts.length > 0 ? await rewriteAbove(store, snapshot, conflicts) : undefined;
       if (outcome === 'rewritten') continue;
-      // A plan that has changed meanwhile counts as written: its mark requests a repair if this bulk may have
-      // restored a removed object.
+      // A plan that has changed meanwhile counts as written. `mark` later requests a repair if this bulk request may
+      // have brought back a removed object.
       if (typeof outcome === 'object') reasons.set(outcome.index, outcome.reason);
       const reason = reasons.get(snapshot.live);
       if (reason !== undefined) {
