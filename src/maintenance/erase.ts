@@ -1,8 +1,9 @@
 /**
  * Erases revisions from the history.
  *
- * It never touches the stream, and so leaves the revisions that are still there: a replay would bring them back. A plan's
- * deletion goes after its earlier revisions, or `recover` would take it for a lost plan. So it is safe to interrupt.
+ * It never touches the stream of changes, and so skips the revisions that are still there: a replay would bring them
+ * back. A plan's deletion is erased after its earlier revisions, or `recover` would take the plan for a lost one. So it
+ * is safe to interrupt.
  */
 import type { Engines } from '../engines.ts';
 import { type Candidate, deleteRevisions, readCandidates } from '../es/history-erasure.ts';
@@ -14,18 +15,18 @@ import { readManyIndexing } from '../store/reads.ts';
 import { readFirstChanges } from './backup/backup.ts';
 import { untilComplete } from './backup/recover.ts';
 
-/** A revision must match all that are given. */
+/** Which revisions to erase. A revision must match all properties that are defined. */
 export interface Selection {
   readonly plan: string | undefined;
   readonly org: string | undefined;
-  /** For retention: only what no read of this time or later needs. In milliseconds since 1970. */
+  /** A retention limit in ms since 1970. Revisions stay if a read as of this time or later needs them. */
   readonly cutoffMs: number | undefined;
 }
 
 /** `needed`: a plan's current revision, or its state at the cutoff. `recent`: still in the stream. */
 type Fate = 'erased' | 'needed' | 'recent';
 
-/** A change set can go on after a cutoff. This is how long one is assumed to pause at most. */
+/** A change set (a group of related writes) can span a cutoff. This is the longest pause assumed between its writes. */
 const changeSetMs = 7 * 86_400_000;
 
 /** Returns the number of selected revisions by their fate. Throws `Failure`. */
@@ -37,7 +38,7 @@ export async function eraseHistory(
   await untilComplete(store, signal);
   // The history can also have revisions from before a loss of Redis, which the stream has never had.
   const trimmed = Math.max((await readFirstChanges(store)).position, Number(await readBirth(store)) - 1);
-  // By then, no API process answers with a trimmed change from its memory.
+  // API processes may serve trimmed changes from memory for up to `freshMs`, so do not return before that.
   const forgotten = isPreview ? undefined : Bun.sleep(freshMs);
   const filter = { plans: plan === undefined ? undefined : [plan], org, from: '0', atMs: cutoffMs };
   const counts = { erased: 0, needed: 0, recent: 0 };

@@ -44,7 +44,7 @@ export class Repair {
   #unremovable = 0;
   #remaining = 0;
 
-  /** @param horizon the result of `readHorizon` before the audit */
+  /** @param horizon an upper bound of all revisions so far, from `readHorizon` before the audit */
   constructor(horizon: number) {
     this.#horizon = horizon;
   }
@@ -52,7 +52,7 @@ export class Repair {
   /** @param index the index that has the finding */
   add({ kind, plan, objectId, routing, expected, found = 0 }: Finding, index: string): void {
     const isMisrouted = kind === 'surplus' && plan !== routing && objectId !== undefined;
-    // A delete above every revision would hide a later write of the same object.
+    // A delete at a version above every revision would leave a tombstone that blocks a later write of the object.
     if (isMisrouted && found > this.#horizon) this.#unremovable++;
     else if (this.#plans.size + this.#revisions.size + this.#deletes.length >= maxFindings) this.#remaining++;
     else if (isMisrouted)
@@ -87,7 +87,7 @@ export async function untilRepaired(
   { lastRevision, planIds }: RequestedRepairs,
   { signal, onProgress }: { readonly signal: AbortSignal; onProgress(pending: number): void },
 ): Promise<number> {
-  // Concurrent writes request other repairs.
+  // Track only this audit's plans, because concurrent writes may keep requesting other repairs.
   let plans = planIds;
   let min = Number.POSITIVE_INFINITY;
   let endsMs = 0;

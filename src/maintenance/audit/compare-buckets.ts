@@ -18,8 +18,9 @@ interface Buckets {
 }
 
 /**
- * Compares count and checksum of every bucket. To ignore writes in progress, a bucket differs only if Redis had the
- * same sums before and after the check, with nothing pending. Returns undefined while too many plans are pending.
+ * Compares the index with Redis by the document count and checksum of each bucket, a group of plans by the hash of
+ * their IDs. To ignore writes in progress, a bucket differs only if Redis had the same sums before and after the check,
+ * with nothing pending. Returns undefined while too many plans are pending.
  */
 export async function compareBuckets(
   { store, search }: Engines,

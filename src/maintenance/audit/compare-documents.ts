@@ -37,8 +37,8 @@ export function recheckSurplus(
 ): AsyncGenerator<RecheckResult<Flagged>> {
   return confirm(store, flagged, 'surplus', async (batch, claims) => {
     const found = await reader.read(batch);
-    // If both routings lead to the same shard, this may be the document of the plan that contains the object. Then it
-    // is wrong, but not surplus.
+    // Also read each ID with its owner's routing. If both routings lead to the same shard, that finds the same
+    // document, which takes the place of the owner's. It is then wrong, but not surplus.
     const own = await reader.read(
       batch.map(({ id, routing }, i) => ({ id, routing: claims[i]?.owner ?? routing })),
     );

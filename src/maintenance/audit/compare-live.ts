@@ -4,7 +4,7 @@ import { readGenerations } from '../../store/indexing/generations.ts';
 import { type AuditOptions, compare } from './compare.ts';
 import type { Counts } from './finding.ts';
 
-/** Each attempt after the first one follows a rebuild that has ended during the audit. */
+/** The audit starts over whenever a rebuild replaces the index, up to this many attempts in all. */
 const maxAttempts = 5;
 const replaced = 'A rebuild replaced the index during the audit. Try again.';
 

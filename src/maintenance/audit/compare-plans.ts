@@ -75,6 +75,6 @@ function findKind(
   if (found === undefined) return 'missing';
   if (found.version < Number(revision)) return 'stale';
   if (found.version > Number(revision)) return 'ahead';
-  // A document that another plan routes to the same shard may be in its place.
+  // Check the routing, too: a read by ID also finds another plan's document with that ID on the same shard.
   return found.routing === plan && isDeepStrictEqual(found.source, document.source) ? undefined : 'differs';
 }

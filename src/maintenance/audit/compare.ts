@@ -37,8 +37,8 @@ import { collect, type RecheckDeps } from './recheck.ts';
  * written meanwhile may be skipped, too. Any other difference is flagged, checked several more times (`recheck.ts`),
  * and reported only if it persists. So writes in progress cause no findings.
  *
- * The audit writes nothing, and its memory does not grow with the number of plans. On SIGKILL it leaves a scan in the
- * cluster, which expires.
+ * The audit writes nothing, and its memory does not grow with the number of plans. On SIGKILL it leaves a search
+ * context open in Elasticsearch, which expires.
  */
 const defaultPauseMs = 1_000;
 
@@ -46,7 +46,7 @@ const defaultPauseMs = 1_000;
 export interface AuditProgress {
   readonly part: 'plans' | 'documents' | 'orphans' | 'revisions';
   readonly done: number;
-  /** Estimate from the start of the part. */
+  /** An estimate of the number of items, made when this part began. */
   readonly total: number;
 }
 
@@ -84,7 +84,7 @@ export async function compare(deps: Engines, options: AuditOptions): Promise<Cou
     const history = { ...run, reader: await openIndexReader(deps.search, deps.search.names.history) };
     rechecks.push(await collect(history, flagRevisions(history), recheckUnkept));
   }
-  // In parallel, because they spend most of the time in pauses.
+  // The rechecks run in parallel, because they spend most of their time pausing.
   await Promise.all(rechecks.map((finish) => finish()));
   run.counts.failed = await countFailed(deps.store);
   return run.counts;

@@ -18,12 +18,12 @@ export const kinds = [
   'missing-revision',
 ] as const;
 
-/** A difference between Redis and a projection. */
+/** A difference between Redis and the search index or the history. */
 export interface Finding {
   readonly kind: Kind;
   /** The plan that contains the object, or that the document names; empty if it names none. */
   readonly plan: string;
-  /** Undefined for a revision. */
+  /** Undefined for a finding of the kind `missing-revision`. */
   readonly objectId: string | undefined;
   /** The plan by which the document is routed, or should be. */
   readonly routing: string;

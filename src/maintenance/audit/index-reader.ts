@@ -14,7 +14,7 @@ import {
 export interface IndexReader {
   /** Makes everything visible that was written before. */
   refresh(): Promise<void>;
-  /** Returns the document at each place; undefined if there is none. */
+  /** Returns the document for each pair of ID and routing; undefined if there is none. */
   read(places: readonly Place[]): Promise<(Stored | undefined)[]>;
   /** Yields all documents that a query finds. */
   scan(query: Query, fields: readonly string[]): AsyncIterable<ScanPage>;
@@ -30,7 +30,7 @@ export async function openIndexReader(search: Search, index: string): Promise<In
     read: (places) => readStored(search, index, places),
     scan: (query, fields) => scan(search, index, query, fields),
   };
-  // Nobody else may have refreshed the history for a while.
+  // Refresh first, because the history index may not have been refreshed for a while.
   await reader.refresh();
   return reader;
 }

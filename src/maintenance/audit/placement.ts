@@ -2,7 +2,7 @@ import type { Engines } from '../../engines.ts';
 import { listAliased, listForeign, listIndices } from '../../es/indices.ts';
 import { readStoreId } from '../../store/identity.ts';
 
-/** Enough for a rebuild or a repair to finish moving the alias. */
+/** These attempts take long enough for a rebuild or a repair to finish moving the alias. */
 const attempts = 4;
 const pauseMs = 1_000;
 
@@ -14,7 +14,7 @@ export async function findMisplacedIndices({ store, search }: Engines, live: str
   let found: string[] = [];
   for (let attempt = 0; attempt < attempts; attempt++) {
     if (attempt > 0) await Bun.sleep(pauseMs);
-    // Read Redis last, because it gets the id before any index.
+    // Read Redis last. A new store's id is written there first, so a new index cannot seem to be another store's.
     const indices = await listIndices(search);
     const id = await readStoreId(store);
     found = listForeign(indices, id).map(

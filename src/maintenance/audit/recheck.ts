@@ -4,7 +4,7 @@ import type { IndexReader } from './index-reader.ts';
 
 /** Maximum number of flagged items in memory, which take a few megabytes. */
 const maxFlagged = 10_000;
-/** With their pauses, these take longer than any write in progress. */
+/** How often a flagged item is checked again. With their pauses, the checks outlast any write in progress. */
 const rechecks = 3;
 
 /** An item that a recheck has found to be still wrong. */
@@ -29,7 +29,7 @@ export interface RecheckDeps {
   report(finding: Finding): Promise<void>;
 }
 
-/** Collects flagged items, and confirms them whenever there are too many. Returns a function that confirms the rest. */
+/** Collects flagged items, and rechecks them whenever `maxFlagged` are waiting. Returns a function for the rest. */
 export async function collect<Flagged>(
   deps: RecheckDeps,
   flagged: AsyncIterable<Flagged>,

@@ -34,8 +34,8 @@ import { findLostWrite } from './newer-folder.ts';
  * A backup is the state of a store at one position of its stream of changes, although others write meanwhile. It has
  *
  * - every change that is still in the stream, from its first position to the last one;
- * - plans that have not changed since the first position. The changes are followed while these plans are read, so a plan
- *   that changes then is in the backup all the same;
+ * - plans that have not changed since the first position. The changes are followed while these plans are read, so a
+ *   plan that changes then is in the backup all the same;
  * - idempotency keys, dead letters, market declarations and drug data, read at the end;
  * - the history up to the first position, which is complete: the stream drops a change only when the history has it.
  *   The history's later revisions are included if the store has lost them.
@@ -45,7 +45,7 @@ import { findLostWrite } from './newer-folder.ts';
  * A revision never changes, so a backup adds only the history that the folder lacks. The rest is written anew.
  */
 
-/** A line in the file of a store. That of a history has the documents of the index. */
+/** A line in a `store-*` file. The lines of `history-*` files are documents of the history index instead. */
 export type BackupRecord = PlanRecord | ChangeRecord | KeyRecord | LetterRecord | MarketRecord;
 
 /** Receives the number of records, plans for example, that were read or written so far. */
@@ -77,7 +77,7 @@ export async function backup(
   return written;
 }
 
-/** Passes on pages of records. */
+/** Yields pages of records unchanged, and counts the records to report progress. */
 export type Counted = <Item>(pages: AsyncIterable<readonly Item[]>) => AsyncGenerator<readonly Item[]>;
 
 /** Returns a function that counts the records of all pages that it passes on, and throws once the signal is aborted. */
@@ -166,7 +166,9 @@ export async function readFirstChanges(store: Store): Promise<First> {
   }
 }
 
-/** Yields all records of a store, which has its state at the end. Throws `Failure`. */
+/**
+ * Yields all records of a store. Together, they give its state as of the last change that is read. Throws `Failure`.
+ */
 export async function* readStore(store: Store, first: First): AsyncGenerator<readonly BackupRecord[]> {
   yield first.records;
   let { reached } = first;
@@ -180,7 +182,7 @@ export async function* readStore(store: Store, first: First): AsyncGenerator<rea
     reached = Math.min(page.reached, upTo);
     return page.records.filter(({ revision }) => revision <= upTo);
   };
-  // A page can end within a transaction, but the head never is.
+  // Read exactly up to the head, the newest revision. Unlike the end of a page, it is never inside a transaction.
   const readAll = async function* () {
     const head = Number(await readHead(store));
     if (head < reached) throw new BackupError('Redis lost changes during the backup. Try again.');

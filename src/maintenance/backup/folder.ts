@@ -9,13 +9,13 @@ import { Failure } from '../../lib/failure.ts';
 /*
  * The folder of a backup: files of compressed JSON lines, and `manifest.json`, which lists them with their checksums.
  *
- * A file never changes, and the manifest is replaced when all new files are on disk. So an interrupted backup leaves the
- * former one as it was.
+ * A file never changes, and the manifest is replaced when all new files are on disk. So an interrupted backup leaves
+ * the former one as it was.
  */
 
 /**
- * The number of the format of backups. Increase it if earlier versions cannot read a change of their records, and let
- * this version read all former ones: `test/store/backups` has one of each.
+ * The version of the backup format. Increase it if records change so that earlier versions cannot read them, and keep
+ * reading all older formats: `test/store/backups` has one of each.
  */
 const backupFormat = 1;
 const manifestName = 'manifest.json';
@@ -27,17 +27,17 @@ export interface BackupFile {
   readonly bytes: number;
   readonly sha256: string;
   /**
-   * Only for the store's file, which is the first. Versions up to 1.2.0 ignore it there, and drop it with their next backup.
-   * They would refuse a new property of the manifest itself.
+   * Set only on the `store-*` file, which is listed first. It is not a property of the manifest itself, which versions
+   * up to 1.2.0 would refuse. Here they ignore it, and drop it with their next backup.
    */
   readonly history?: Covered;
 }
 
-/** What the files of the history have. */
+/** A summary of the revisions in the `history-*` files, by which the next backup tells whether any are missing. */
 export interface Covered {
-  /** Of the revision numbers that the index had for them. */
+  /** A hash of the revision numbers that the history index had for these files at the time of the backup. */
   readonly digest: string;
-  /** The number of their revisions, including those that the index no longer had. */
+  /** The number of revisions in the files, including those that the index no longer had. */
   readonly count: number;
 }
 
@@ -45,11 +45,11 @@ export interface Manifest {
   readonly format: number;
   /** The id of the store. */
   readonly store: string;
-  /** Its setting `NAME_PREFIX`. */
+  /** The store's `NAME_PREFIX`. */
   readonly prefix: string;
-  /** The first number that its Redis has issued, in decimal digits. */
+  /** The first sequence number that the store issued, in decimal digits. It changes if Redis loses all its data. */
   readonly born: string;
-  /** The position before the first change. */
+  /** The revision that precedes the oldest stream entry in the backup; 0 if there is none. */
   readonly position: number;
   /** When the backup was complete. */
   readonly at: string;
@@ -77,7 +77,7 @@ export async function readManifest(folder: string): Promise<Manifest | undefined
   }
   const { checksum, ...manifest } = parse(text);
   if (checksum !== digest(manifest)) throw new BackupError(`${path} is damaged. Use another backup.`);
-  // `writeManifest` has written it.
+  // The cast is safe, because the checksum shows that `writeManifest` wrote the file.
   const { format } = manifest as unknown as Manifest;
   if (format > backupFormat) {
     throw new BackupError(

@@ -1,4 +1,4 @@
-/** Reads the backup that a folder already has, so that the next one is no worse. */
+/** Reads the backup that a folder already has, so that the next backup loses nothing of it. */
 import { dirname, join } from 'node:path';
 import type { HistoryDocument } from '../../es/history-index.ts';
 import { toShellWord } from '../../lib/shell-word.ts';
@@ -11,9 +11,9 @@ export interface Former {
   readonly manifest: Manifest;
   /** The files whose checksums are right. */
   readonly intact: readonly BackupFile[];
-  /** The revisions that were still in the stream, oldest first. Only the store's file has them. */
+  /** The revisions that were still in the stream of changes, oldest first. Only the `store-*` file has them. */
   readonly changes: readonly number[];
-  /** The backup's last commit: the newest of those changes, or else its position. */
+  /** The backup's last commit: the newest of `changes`, or else `manifest.position`. */
   readonly last: number;
 }
 
@@ -28,7 +28,10 @@ export async function readFormer(folder: string, manifest: Manifest, signal: Abo
 
 type Line = PlanRecord | ChangeRecord | (HistoryDocument & { kind?: undefined }) | { kind: 'other' };
 
-/** Yields the revisions in the intact files of one kind. A plan without its change becomes an unlinked revision. */
+/**
+ * Yields the revisions in the intact files of one kind. A plan record, which has no stream entry, becomes a `replace`
+ * revision without a `base`.
+ */
 export async function* readRevisions(
   { folder, intact }: Pick<Former, 'folder' | 'intact'>,
   kind: 'store' | 'history',

@@ -1,9 +1,10 @@
 /**
- * Adds to a folder the revisions that it lacks.
+ * Adds to a backup folder the revisions of the history that it lacks.
  *
- * Normally, those are the ones after the former backup's position. But the history can also gain older revisions, by a
- * restore, and a file can be damaged. So each backup notes a digest of the revisions that it has covered. If the next one
- * finds others, it reads the folder to see which are missing.
+ * Normally, those are the revisions that have left the stream since the former backup. But the history can also gain
+ * older revisions, by a restore, and a file can be damaged. So each backup stores a hash of the revision numbers that
+ * it has covered. If the next backup gets a different hash for that range, it reads the folder to see which are
+ * missing.
  */
 import { createHash } from 'node:crypto';
 import type { Search } from '../../es/client.ts';
@@ -23,13 +24,13 @@ const queryRevisions = 10_000;
 interface Target {
   readonly folder: string;
   readonly former: Former | undefined;
-  /** The position before the first change in the new file of the store. */
+  /** The revision that precedes the first change in the new `store-*` file. */
   readonly position: number;
-  /** The changes in that file. */
+  /** The revisions of the changes in the new `store-*` file. */
   readonly changes: ReadonlySet<number>;
   /**
-   * The history's highest revision before the store was read; undefined if Elasticsearch was unavailable. Above the
-   * position, it can have lost writes.
+   * The history's highest revision before the store was read; undefined if Elasticsearch was unavailable. Between
+   * `position` and this revision, the history may have writes that Redis has lost.
    */
   readonly highest: number | undefined;
   counted(pages: AsyncIterable<readonly unknown[]>): AsyncIterable<readonly unknown[]>;
@@ -42,9 +43,9 @@ export async function extendHistory(
   signal: AbortSignal,
 ): Promise<{ readonly files: readonly BackupFile[]; readonly covered: Covered | undefined }> {
   const kept = former?.intact.filter(isOfHistory) ?? [];
-  // The former file of the store is about to be removed. Both engines may have lost some of its changes.
+  // The old `store-*` file is about to be removed. If both engines have lost one of its changes, it has the only copy.
   const orphans = new Set(former?.changes.filter((revision) => !changes.has(revision)));
-  // As long as no change has left the stream since the former backup, one can be made without Elasticsearch.
+  // If no change has left the stream since the former backup, this backup can be made without Elasticsearch.
   const isCurrent = position === (former?.manifest.position ?? 0) && orphans.size === 0;
   const isIntact = former?.intact.length === former?.manifest.files.length;
   if (highest === undefined && isCurrent && isIntact)
@@ -78,12 +79,16 @@ const isOfHistory = ({ name }: BackupFile): boolean => name.startsWith('history-
 const toDigest = (revisions: readonly number[]): string =>
   createHash('sha256').update(new Float64Array(revisions)).digest('hex');
 
-/** Also counts the revisions of the intact files. Throws `BackupError` if a damaged file cannot be replaced. */
+/**
+ * Returns the wanted revisions that the folder lacks, and the number of revisions in its intact history files. Throws
+ * `BackupError` if a damaged file cannot be replaced.
+ */
 async function findMissing(search: Search, former: Former, wanted: readonly number[], signal: AbortSignal) {
   const { files, position } = former.manifest;
   const covered = files[0]?.history;
   const damaged = files.filter((file) => isOfHistory(file) && !former.intact.includes(file));
-  // Above its position, the former backup's history has the lost revisions between its changes.
+  // The former history files cover all revisions up to `former.last` that its `store-*` file does not have as changes.
+  // Above its position, those are writes that Redis had lost.
   const changes = new Set(former.changes);
   const isOld = (revision: number) => revision <= former.last && !changes.has(revision);
   if (damaged.length === 0 && covered?.digest === toDigest(wanted.filter(isOld)))
@@ -116,8 +121,9 @@ async function hasAllCommits(search: Search, position: number, signal: AbortSign
 }
 
 /**
- * Returns a name that the former backup does not use. Earlier versions continue after the highest number in a name, so
- * it is the nearest one that is not above the position, or else far below any revision.
+ * Returns a name `history-<number>.jsonl.gz` that the former backup does not use. Earlier versions resume after the
+ * highest such number, and must not skip a revision. So this counts down from `position` to the first free number. From
+ * position 0 it counts up, which stays far below any revision.
  */
 function chooseName(former: Former | undefined, position: number): string {
   const step = position === 0 ? 1 : -1;

@@ -9,9 +9,10 @@ import { followChain, readBounds } from '../losses/survey.ts';
 import { type Former, readRevisions } from './former.ts';
 
 /**
- * Returns one such write, unless all are recovered or accepted. Throws `Failure`.
+ * Returns a write that the folder has and the store has lost; undefined if there is none, or an operator has recovered
+ * or accepted them all. Throws `Failure`.
  *
- * @param position before the stream's first change. The history has received every commit up to it.
+ * @param position the revision before the stream's first change. The history has received every commit up to it.
  */
 export async function findLostWrite(
   engines: Engines,
@@ -20,14 +21,14 @@ export async function findLostWrite(
   signal: AbortSignal,
 ): Promise<HistoryDocument | undefined> {
   const { store } = engines;
-  // A store that has gone on from the backup's last commit has all earlier ones, too.
+  // If the store still has the backup's last commit, it has all earlier ones, too.
   const { last } = former;
   if (last === position || (await hasChange(store, last))) return undefined;
   const bounds = await readBounds(engines);
   const trimmed = await followChain(engines, { ...bounds, head: position, highest: position }, last, signal);
   if (trimmed.reached === last && trimmed.gapCount === 0) return undefined;
 
-  // Elasticsearch may have gone back together with Redis. Then only the folder knows the skipped revisions.
+  // Elasticsearch may have been rolled back together with Redis. Then only the folder has the lost revisions.
   const isSkipped = trimmed.reached < last;
   const proof = { ...bounds, chain: await followChain(engines, bounds, 0, signal) };
   for await (const page of readLastWrites(former, signal)) {

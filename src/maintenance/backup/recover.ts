@@ -24,7 +24,7 @@ export const everyone = { org: undefined, all: true };
 const waitMs = 30_000;
 const pollMs = 500;
 
-/** Waits until the history has everything, or a plan whose deletion it lacks would seem to be lost. */
+/** Waits until the history has every change. Otherwise, a plan whose deletion it lacks would seem to be lost. */
 export async function untilComplete(store: Store, signal: AbortSignal): Promise<void> {
   const head = await readHead(store);
   const endsMs = performance.now() + waitMs;

@@ -75,11 +75,11 @@ export async function restoreHistory({ store, search }: Engines, source: Source)
   }
   await writeHistory(search, id, source);
   await forgetHistoryLoss(store);
-  // The restored revisions may show a loss, so the next check must read them all.
+  // The restored revisions may reveal lost writes, so make the next check for those start from the beginning.
   await writeLossCheck(store, { head: 0 });
 }
 
-/** Returns the id of a store that was restored from this backup. A copy must not be mistaken for its original. */
+/** Returns the restored store's id. Under another prefix it differs, so that a copy is not taken for the original. */
 function toRestoredId({ prefix, store }: Manifest, scope: string): string {
   return prefix === scope ? store : `${store}-${scope}`;
 }
@@ -95,8 +95,8 @@ async function* readStoreFile(source: Source): AsyncGenerator<readonly BackupRec
 }
 
 /**
- * Returns indices without documents that another store has created: processes have started before the restore. Throws
- * `BackupError` if one has documents.
+ * Returns the empty indices with another store id, which exist if processes were started before the restore. Throws
+ * `BackupError` if such an index has documents.
  */
 async function findUnused(search: Search, id: string): Promise<readonly string[]> {
   const foreign = listForeign(await mapSearchErrors(listIndices(search)), id).map(([index]) => index);
@@ -114,7 +114,7 @@ async function findUnused(search: Search, id: string): Promise<readonly string[]
 /** Yields the history, and then the changes that were still in the stream. */
 async function* readRevisions(source: Source): AsyncGenerator<readonly HistoryDocument[]> {
   for (const path of filesOf(source, 'history')) {
-    // They were read from the index.
+    // The cast is safe, because `backup` copied these lines from the history index.
     for await (const documents of readRecords(path)) yield documents as readonly HistoryDocument[];
   }
   for await (const records of readStoreFile(source)) {

@@ -62,7 +62,7 @@ export async function findUnknown(
     for await (const records of readRecords(join(folder, name))) {
       signal.throwIfAborted();
       for (const record of records) {
-        // The checksum shows that some version of `backup` has written it.
+        // The casts are safe, because the checksum shows that some version of `backup` wrote the file.
         const unknown = findInRecord(
           name.startsWith('history-') ? withoutPlan(record as Revision) : (record as BackupRecord),
         );
@@ -74,8 +74,9 @@ export async function findUnknown(
 }
 
 /**
- * The history keeps plans as text, and nobody edits them. It also outlives a restore, so refusing its newer plans would
- * make every backup after a rollback useless.
+ * Drops the body of a history revision, which need not be checked: the history keeps plans as text, and nobody edits
+ * them. It also outlives a restore, so refusing a newer version's plans there would make every backup after a rollback
+ * useless.
  */
 const withoutPlan = ({ body: _, ...revision }: Revision): BackupRecord => ({ kind: 'change', ...revision });
 
@@ -111,7 +112,7 @@ function findProperty(value: object, known: object, where: string): string | und
   return name === undefined ? undefined : `the property ${name} of ${where}`;
 }
 
-/** How the validators word a property, or a value of an enum, that the contract lacks. */
+/** Matches the validators' messages for a property, or a value of an enum, that the contract lacks. */
 const unknownWords = /^(is not an allowed property|has none of the expected properties|must be one of)/;
 
 function findFault(check: Check, value: unknown, where: string): string | undefined {

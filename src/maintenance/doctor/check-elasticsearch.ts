@@ -10,7 +10,7 @@ import { type Finding, isAtLeast, type Note } from './finding.ts';
 const part = 'elasticsearch';
 const minVersion = [7, 17] as const;
 
-/** Returns a command that changes something in the cluster. */
+/** Returns a `curl` command for the operator that changes a setting in the cluster. */
 type Put = (path: string, body: object) => string;
 
 /**
@@ -26,7 +26,7 @@ export async function checkElasticsearch(
 ): Promise<(Finding | Note)[]> {
   const { origin, username } = new URL(url);
   const isSecured = hasApiKey || username !== '';
-  // The other checks would take an index that they may not see for a missing one.
+  // Check privileges first, because the other checks would mistake a forbidden index for a missing one.
   const missing = isSecured ? await listMissingPrivileges(search) : [];
   if (missing.length > 0) {
     const problem = `Planbase lacks these privileges: ${missing.join(', ')}.`;
@@ -47,7 +47,7 @@ export async function checkElasticsearch(
       ignore_unavailable: true,
     }),
   ]);
-  // Planbase's own user may not change the cluster's settings.
+  // The command uses the superuser `elastic`, because Planbase's own user may not change the cluster's settings.
   const put: Put = (path, body) =>
     `curl -X PUT ${isSecured ? '-u elastic ' : ''}${origin}/${path} -H 'content-type: application/json' -d '${JSON.stringify(body)}'`;
   const found = await Promise.all([
@@ -62,8 +62,8 @@ export async function checkElasticsearch(
 }
 
 /**
- * In elastic/elasticsearch#158212, a rejected bulk leaves some documents on the primary alone. A consumer's retry then
- * gets a conflict, and takes them for written.
+ * Reports versions with the bug elastic/elasticsearch#158212: a rejected bulk request leaves some documents on the
+ * primary shard alone. A consumer's retry then gets a conflict, and assumes that they are written.
  */
 export function findKnownFaults(version: string): Finding[] {
   if (!/^9\.5\.[0-2]\b/.test(version)) return [];
@@ -157,7 +157,7 @@ function findBlocks(settings: Settings, indices: Indices, put: Put): Finding[] {
   for (const [index, { settings: own }] of Object.entries(indices)) {
     for (const [name, value] of Object.entries(own?.index?.blocks ?? {})) {
       const block = `index.blocks.${name}`;
-      // The other ones refuse reads or changes of settings.
+      // Other blocks refuse only reads or changes of settings, so they do not stop indexing.
       if (String(value) === 'true' && /^(read_only|write)/.test(name))
         add(index, block, `${index}/_settings`, { [block]: null });
     }
@@ -194,7 +194,7 @@ async function checkDisks(search: Search, settings: Settings): Promise<Finding[]
  * Returns how many bytes of a disk must be free for a watermark: a share of the disk that may be used, such as `85%` or
  * `0.85`, or free bytes, such as `500mb`.
  *
- * @param headroom the most that a share demands, since Elasticsearch 8.5; `-1` for no limit
+ * @param headroom caps the free space that a share requires, since Elasticsearch 8.5; `-1` for no cap
  */
 export function toFreeBytes(total: number, watermark = '85%', headroom = '-1'): number {
   const share = /^([\d.]+)(%?)$/.exec(watermark);
@@ -209,7 +209,10 @@ function toBytes(size: string): number {
   return Number(number) * 1_024 ** ' kmgtp'.indexOf(unit.toLowerCase() || ' ');
 }
 
-/** Search consumers create a template that forbids it when they start, unless they lack the permission. */
+/**
+ * Checks that a write cannot auto-create a deleted index. Search consumers install an index template against that when
+ * they start, unless they lack the privilege.
+ */
 export async function checkAutomaticIndices(
   search: Search,
   settings: Settings,
@@ -220,7 +223,7 @@ export async function checkAutomaticIndices(
   const name = 'action.auto_create_index';
   const [first = ''] = (settings(name) ?? '').split(',');
   if (first === 'false' || first === `-${scope}-*`) return [];
-  // In older versions, Planbase's role may not read templates.
+  // In older versions of Elasticsearch, Planbase's role is not allowed to read templates.
   const hasTemplate = await search.indices.existsIndexTemplate({ name: scope }).catch((error: unknown) => {
     if (isForbidden(error)) return false;
     throw error;

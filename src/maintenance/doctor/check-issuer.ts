@@ -25,7 +25,10 @@ export async function checkIssuer(issuer: string): Promise<Finding[]> {
 
 const gcloudAudience = '32555940559.apps.googleusercontent.com';
 
-/** Checks whom an entry of AUTH_ISSUERS lets in. A company's own provider may have no strangers, so that is a note. */
+/**
+ * Checks whom an entry of AUTH_ISSUERS lets in. Admitting every account is a finding for Google, but only a note
+ * elsewhere, because a company's own identity provider may have no outside accounts.
+ */
 export function checkAdmission(
   { issuer, audiences, orgClaim, onlyListedOrgs, rolesClaim, grants }: Issuer,
   { authAudience, authDocsClientId }: Pick<Config, 'authAudience' | 'authDocsClientId'>,
@@ -50,7 +53,7 @@ export function checkAdmission(
   return found;
 }
 
-/** Checks what the API would accept of a token. */
+/** Checks whether the API would accept a token, and with which scopes and organization. */
 export async function checkToken(authenticate: Authenticate, token: string): Promise<(Finding | Note)[]> {
   const found = await authenticate(`Bearer ${token}`);
   if ('detail' in found) return [{ part, problem: `The token is rejected: ${found.detail}`, fix: signIn }];

@@ -9,14 +9,17 @@ import type { Finding, Note } from './finding.ts';
 
 const checkMs = 30_000;
 
-/** Looks for itself, because no history consumer may have run since the loss. Throws if Redis fails. */
+/**
+ * Checks for confirmed writes that Redis has lost. It reads the history instead of trusting the stored result, because
+ * no history consumer may have run since the loss. Throws if Redis fails.
+ */
 export async function checkLosses(engines: Engines): Promise<(Finding | Note)[]> {
   if ((await readStoreId(engines.store)) === undefined) return [];
   try {
     return toFindings(await countLostPlans(engines, await readBounds(engines), AbortSignal.timeout(checkMs)));
   } catch {
-    // The history is very long, or Elasticsearch fails, which another check reports. A loss that was found before is
-    // still open. But a Redis that has come back older also has an older result, so finding none there proves nothing.
+    // The history is very long, or Elasticsearch fails, which another check reports. So fall back on the stored result.
+    // If that has no losses, it proves nothing, because a Redis that was rolled back also has an older result.
     const { plans } = await readLossCheck(engines.store);
     return plans > 0 ? toFindings(plans) : [notChecked];
   }

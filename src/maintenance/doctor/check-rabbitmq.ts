@@ -6,11 +6,13 @@ import { Names } from '../../names.ts';
 import { type Finding, isAtLeast } from './finding.ts';
 
 const part = 'rabbitmq';
-/** The first one whose quorum queues pass on dead letters at least once. */
+/** The first RabbitMQ version whose quorum queues support at-least-once dead-lettering. */
 const minVersion = [3, 10] as const;
 const maxCopies = 3;
 const answerMs = 5_000;
-/** A quorum queue reports its statistics at this interval by default, so an earlier reading would repeat the last one. */
+/**
+ * A quorum queue reports its statistics at this interval by default, so an earlier reading would repeat the last one.
+ */
 const statisticsEveryMs = 5_000;
 /** How many further readings must show a queue's symptom before it is reported. */
 const confirmations = 6;
@@ -61,7 +63,7 @@ export async function checkQueues(
   const own = new Set(declarations(names, retryDelaysMs).map(({ wireName }) => wireName));
   const isOwn = ({ name, vhost }: Queue) =>
     own.has(name) && (rabbitmqUrl === undefined || vhost === toVhost(rabbitmqUrl));
-  // The documented answers of the management API.
+  // The casts follow the management API's documentation.
   const nodes = (await get(managementUrl, 'nodes')) as readonly Node[];
   const readQueues = async () => ((await get(managementUrl, 'queues')) as readonly Queue[]).filter(isOwn);
   const queues = await readQueues();
@@ -81,12 +83,14 @@ const toVhost = (rabbitmqUrl: string) => querystring.unescape(new URL(rabbitmqUr
 const isOffline = ({ online }: Queue) => online?.length === 0;
 
 /**
- * Returns the queues that are offline or hold retries back. A missing work queue counts as offline, because RabbitMQ 4.2
- * removes a queue that fails to start. Before Planbase's first start, there are no queues at all, which is no fault.
+ * Returns the queues that are offline or hold retries back. A missing work queue counts as offline, because RabbitMQ
+ * 4.2 removes a queue that fails to start. Before Planbase's first start, there are no queues at all, which is no
+ * fault.
  */
 function listSuspects(queues: readonly Queue[], names: Names): Queue[] {
   if (queues.length === 0) return [];
-  // During each attempt to start, such a queue is listed as online, but without statistics. Those can also be turned off.
+  // A queue that fails to start is listed as online during each attempt, but without statistics. That tells something
+  // only if other queues have statistics, because they can also be turned off.
   const hasStatistics = ({ messages }: Queue) => messages !== undefined;
   const existing = queues.some(hasStatistics)
     ? queues.filter((queue) => hasStatistics(queue) || isOffline(queue))
@@ -100,15 +104,15 @@ function listSuspects(queues: readonly Queue[], names: Names): Queue[] {
 function isStillStalled(before: Queue, now: Queue): boolean {
   if (now.name !== before.name) return false;
   if (isOffline(before) || isOffline(now)) return isOffline(before) && isOffline(now);
-  // While retries keep passing through, each reading may catch some. But then a count also falls at times.
+  // A busy, healthy queue may hold some retries at every reading. But unlike in a stall, its counts sometimes fall.
   return (
     (now.messages_dlx ?? 0) >= (before.messages_dlx ?? 0) && (now.messages ?? 0) >= (before.messages ?? 0)
   );
 }
 
 /**
- * Both symptoms appear when RabbitMQ has lost `rabbit_fifo_dlx_sup`, the supervisor of the workers that move retries and
- * dead letters. Only a restart brings it back (seen in 3.10.8 and 4.2.5).
+ * Both symptoms appear when RabbitMQ has lost `rabbit_fifo_dlx_sup`, the supervisor of the workers that move retries
+ * and dead letters. Only a restart brings it back (seen in 3.10.8 and 4.2.5).
  */
 function describeStall(queue: Queue): Finding {
   const problem = isOffline(queue)

@@ -24,8 +24,8 @@ const otherFixes = new Map([
 export async function checkRedis(store: Store, url: string): Promise<(Finding | Note)[]> {
   const cli = toCli(url);
   const durability = await checkDurability(store);
-  // Redis writes no line for a default, unless there is one. Without the first `CONFIG REWRITE`, which makes a line of the
-  // current value, the next restart would take that from an included file again.
+  // `CONFIG REWRITE` omits a default value, unless redis.conf already has a line for the setting. So the fix runs it
+  // first to create that line. Otherwise, the next restart would take the old value from an included file again.
   const setting = (text: string) =>
     durability.service !== undefined
       ? `In the ${durability.service} parameter group: ${text}`
@@ -65,7 +65,7 @@ async function readInfo({ redis }: Store, section: string, name: string): Promis
   return line?.slice(name.length + 1) ?? '0';
 }
 
-/** Returns redis-cli with the options for this Redis. It asks for the password. */
+/** Returns the redis-cli command line for this Redis. It prompts for the password instead of containing it. */
 function toCli(url: string): string {
   const { protocol, hostname, port, username, password } = new URL(url);
   return [
@@ -80,7 +80,7 @@ function toCli(url: string): string {
 
 /** Whether Redis writes snapshots by itself; false if it refuses to say. */
 async function writesSnapshots({ redis }: Store): Promise<boolean> {
-  // Name and value.
+  // The reply is the setting's name, followed by its value.
   const found = (await redis.config('GET', 'save').catch(() => [])) as string[];
   return (found[1] ?? '') !== '';
 }

@@ -1,4 +1,4 @@
-/** A setting that production needs otherwise. */
+/** A problem that `doctor` has found and that needs action, such as a setting that is unsafe for production. */
 export interface Finding {
   readonly part: 'redis' | 'rabbitmq' | 'elasticsearch' | 'issuer' | 'planbase';
   /** What is wrong, and what it risks. */

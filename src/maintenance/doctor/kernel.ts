@@ -35,7 +35,7 @@ const settings: readonly KernelSetting[] = [
   },
 ];
 
-/** Checks the kernel of this machine for each engine with one of these addresses that runs here. */
+/** Checks this machine's kernel settings, but only for the services that have a local address in `urls`. */
 export function checkKernel(urls: Readonly<Partial<Record<Finding['part'], readonly string[]>>>): Finding[] {
   return settings.flatMap(({ part, name, min, value, risk }) => {
     if (!urls[part]?.some(isLocal)) return [];
@@ -52,7 +52,7 @@ function isLocal(url: string): boolean {
   return host === 'localhost' || own.includes(host);
 }
 
-/** Undefined on another system than Linux. */
+/** Reads a sysctl value; undefined if that fails, as on systems other than Linux. */
 function readSetting(name: string): number | undefined {
   try {
     return Number(readFileSync(`/proc/sys/${name.replaceAll('.', '/')}`, 'utf8'));

@@ -1,6 +1,8 @@
 import type { Finding, Note } from './finding.ts';
 
-/** Returns the paragraphs that `doctor` prints. The findings come after the notes, where a terminal still shows them. */
+/**
+ * Returns the paragraphs that `doctor` prints. The findings come after the notes, where a terminal still shows them.
+ */
 export function toReport(results: readonly (Finding | Note)[]): string[] {
   const notes = results.filter((result) => 'note' in result).map(({ part, note }) => `${part}: ${note}\n`);
   const findings = results

@@ -18,8 +18,9 @@ import { reconcileHistory } from './reconcile-history.ts';
  * The index reconciler restores indices that somebody has deleted in Elasticsearch. It identifies an index by its UUID,
  * so it also detects a replacement under the same name.
  *
- * - Live generation: it is replaced by a new one, and backfill writes all plans to it. Until a plan is there, it is
- *   pending and no revision of it counts as searchable. A running rebuild is abandoned.
+ * - Live generation (the physical index that searches use): it is replaced by a new one, and backfill writes all plans
+ *   to it. Until a plan is there, it is pending and no revision of it counts as searchable. A running rebuild is
+ *   abandoned.
  * - History: its index is created again, and gets all revisions that are still in the stream. Older ones are lost. The
  *   new UUID is stored first, so that another deletion is detected, and everything is written again.
  *
@@ -58,7 +59,7 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
   requireOwn(deps.store, indices, known.store);
   if (await reconcileHistory(deps, known, known.store, indices)) return true;
   if (known.live === undefined) return nameFirst(deps, indices);
-  // Before the new index is created, because the alias must not point to both.
+  // Drop lost generations before the new index is created, because the alias must not point to both.
   for (const lost of known.lost ?? []) {
     await failpoint('indices.drop', () => dropGeneration(deps.search, lost));
     await failpoint('indices.forgetLost', () => forgetLost(deps.store, lost));
@@ -69,7 +70,7 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
     return true;
   }
   const other = findOther(deps.search, known, indices);
-  // The rebuild that has moved the alias will finish.
+  // A rebuild has just moved the alias to its index. Leave the rest to the rebuild's controller.
   if (other !== undefined && other === known.next) return false;
   const isKnown = known.liveUuid !== undefined && known.liveUuid !== 'new';
   if (uuid === undefined || (isKnown && uuid !== known.liveUuid)) return restoreLive(deps, known, other);
@@ -81,9 +82,9 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
 }
 
 /**
- * Gives a live index its replicas once it has been filled, or when it is an hour old if there are always writes. With
- * `dropReplicasAt`, it has none during a backlog. If a node with a part of it is lost while it has none, it is replaced,
- * like a removed one. Returns whether it was.
+ * Gives the live index its replicas once it has been filled, or when it is an hour old if writes never stop. With
+ * `dropReplicasAt`, it removes them during a backlog. If the index loses a shard while it has no replicas, it is
+ * replaced like a deleted one. Returns whether the index was replaced.
  */
 async function reconcileCopies(deps: ReconcilerDeps, known: Known, indices: Indices): Promise<boolean> {
   const { search, logger, dropReplicasAt } = deps;
@@ -93,7 +94,7 @@ async function reconcileCopies(deps: ReconcilerDeps, known: Known, indices: Indi
   const { isFilling, copies, createdMs } = index;
   if (isFilling && (await failpoint('indices.health', () => isLost(search, live))))
     return restoreLive(deps, known, undefined);
-  // A backlog ends far below where it begins, because new replicas are a copy of the whole index.
+  // Replicas return only below a tenth of the threshold (hysteresis), because adding them copies the whole index.
   const hasBacklog = dropReplicasAt > 0 && pending >= dropReplicasAt / 10;
   if (hasBacklog && pending >= dropReplicasAt) {
     if (await failpoint('indices.dropCopies', () => dropCopies(search, live)))
@@ -114,8 +115,8 @@ async function nameFirst({ store, search, logger }: IndexDeps, indices: Indices)
 }
 
 /**
- * Creates the index of the live generation with its alias: consumers write to it at once, and may mark a plan only if
- * searches can find it. Drops the index again if another generation has become live meanwhile.
+ * Creates the live generation's index together with its alias, because consumers write to it at once, and then mark
+ * those plans as searchable. Drops the index again if another generation has become live meanwhile.
  */
 async function createLive(
   { store, search, indexShards: shards }: ReconcilerDeps,
@@ -123,7 +124,7 @@ async function createLive(
   id: string,
   indices: Indices,
 ): Promise<void> {
-  // Elasticsearch has created it for a write.
+  // An existing index of this name was auto-created by a write, without its mapping.
   if (indices.has(live)) await failpoint('indices.drop', () => dropGeneration(search, live));
   await failpoint('indices.create', () => ensureGeneration(search, { index: live, store: id, shards }));
   const now = await failpoint('indices.readState', () => readKnown(store));

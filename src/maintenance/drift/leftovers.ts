@@ -5,11 +5,11 @@ import { readGenerations } from '../../store/indexing/generations.ts';
 import { readRebuild } from '../../store/indexing/rebuild.ts';
 import type { IndexDeps } from './external-writes.ts';
 
-/** Minimum age of a generation of which Redis knows no rebuild: somebody may be about to give it the alias. */
+/** An index without a rebuild record in Redis is kept until this age, because it may be about to get the alias. */
 const minAgeMs = 60_000;
 
 /**
- * Removes generations that nobody uses: a rebuild has ended, and its controller died before it could remove one.
+ * Removes unused generations (physical search indices), which remain if a process dies at the end of a rebuild.
  *
  * @param indices listed before this call, so that Redis knows by now what each of them is for
  */
@@ -22,7 +22,7 @@ export async function dropLeftovers({ store, search, logger }: IndexDeps, indice
     const isNew = Date.now() - createdMs < minAgeMs;
     const mayBeNeeded = rebuild === undefined ? isNew : rebuild.runs;
     if (mayBeNeeded) continue;
-    // Afterwards, because the rebuild may just have finished.
+    // Read the generations after the rebuild, because it may have just finished and made this index live.
     const used = await failpoint('rebuild.generations', () => readGenerations(store));
     if (used === undefined || used.live === index || used.next === index) continue;
     await failpoint('rebuild.drop', () => dropGeneration(search, index));

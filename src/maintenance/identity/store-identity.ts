@@ -34,8 +34,8 @@ export function requireOwn(store: Store, indices: Indices, id: string | undefine
 }
 
 /**
- * How long a result holds while Redis keeps its id. Each list of the indices costs Elasticsearch about 5 ms of CPU, and
- * the index reconciler notices sooner if they belong to another store.
+ * How long a successful check stays valid while Redis keeps its id. Listing the indices costs Elasticsearch about 5 ms
+ * of CPU, and the index reconciler notices sooner if they belong to another store.
  */
 const listEveryMs = 20_000;
 
@@ -71,7 +71,7 @@ export class StoreIdentity {
     if (isRecent && (await hasIdentity(this.#store, this.#id))) return this.#id;
     const format = await upgradeStore(this.#store);
     if (format > storeFormat) throw new ForeignStoreError(describeNewer('The store in Redis', format));
-    // Read Redis last, because it gets the id before any index.
+    // Read Redis last. A new store's id is written there first, so a new index cannot seem to be another store's.
     const indices = await failpoint('identity.list', () => listIndices(this.#search));
     this.#id = await failpoint('identity.read', () => this.#resolveId(indices, creates));
     if (this.#id !== undefined) this.#matchedMs = performance.now();

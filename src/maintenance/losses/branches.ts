@@ -1,6 +1,7 @@
 /**
- * Groups a plan's lost revisions into branches. Whoever made the last write of a branch had seen its earlier ones, so
- * only that write needs to come back. A plan has several branches if Redis has lost data several times.
+ * Groups the revisions of a plan that Redis has lost into branches, as in version control. Whoever made the last write
+ * of a branch had seen its earlier ones, so only that write needs to come back. A plan has several branches if Redis
+ * has lost data several times. "Lost writes" in src/store/PROTOCOL.md has an example.
  */
 
 import { Lineage, type WasSkipped } from '../../client/writes/lineage.ts';
@@ -9,22 +10,22 @@ import { findSettled } from './reasons.ts';
 
 export interface Branch {
   readonly last: HistorySummary;
-  /** The newest revision with the values of `last`: that one itself, or a repair or a copy of it. */
+  /** The newest revision with the content of `last`: `last` itself, or a repair or recovery that repeated it. */
   readonly newest: number;
-  /** All of its revisions that the history has, the last one first. */
+  /** All revisions of the branch that the history has, the last one first. */
   readonly writes: readonly HistorySummary[];
-  /** The revision from which it started; undefined if there was none. */
+  /** The revision from which the branch started; undefined if there was none. */
   readonly fork: number | undefined;
-  /** The writes of those who had not seen it, oldest first. */
+  /** The writes to the plan that were made without knowledge of this branch, oldest first. */
   readonly rivals: readonly HistorySummary[];
-  /** Whether writing it back would overwrite such a write. */
+  /** Whether recovering the branch would overwrite one of its `rivals`. */
   readonly isOvertaken: boolean;
 }
 
 /**
- * Returns the branches that no operator has settled, newest first.
+ * Returns the branches that no operator has accepted as lost or applied (see `reasons.ts`), newest first.
  *
- * @param revisions of one plan, in any order
+ * @param revisions the revisions of one plan, in any order
  * @param stored the plan's revision in the store; 0 if it has none
  */
 export function findBranches(
@@ -63,7 +64,7 @@ export function findBranches(
 const findSource = (revision: HistorySummary | undefined): number | undefined =>
   revision?.operation === 'touch' ? revision.base : revision?.copyOf;
 
-/** Returns the lost writes that led to no other one, newest first, each with the newest revision that repeats it. */
+/** Returns the last write of each lost branch, newest first, each with the newest revision that repeats it. */
 function findEnds(known: ReadonlyMap<number, HistorySummary>, lineage: Lineage): Map<HistorySummary, number> {
   const ends = new Map<HistorySummary, number>();
   const covered = new Set([0, ...lineage.kept]);
@@ -79,7 +80,7 @@ function findEnds(known: ReadonlyMap<number, HistorySummary>, lineage: Lineage):
   return ends;
 }
 
-/** If the history lacks the original, its oldest repair or copy stands for it. */
+/** Follows repairs and copies back to the original write, or to the oldest of them that the history has. */
 function findOriginal(known: ReadonlyMap<number, HistorySummary>, revision: HistorySummary): HistorySummary {
   const source = known.get(findSource(revision) ?? 0);
   return source === undefined ? revision : findOriginal(known, source);

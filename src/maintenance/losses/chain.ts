@@ -1,6 +1,7 @@
 /**
- * Follows the commits of the whole store back from its head, by their `previous`. A revision that this chain passes over
- * is skipped: Redis went on without it, although `recover` may have copied it since. Where the history lacks a commit,
+ * Follows the commits of the whole store back from its head, the newest one, by their `previous`. A revision that this
+ * chain passes over is skipped: Redis went on without it, although `recover` may have copied it since. For example, if
+ * the history has 20, 30 and 50, and the `previous` of 50 is 20, then 30 is skipped. Where the history lacks a commit,
  * the chain has a gap, and continues with the next older revision.
  */
 import type { Commit } from '../../es/history-links.ts';
@@ -14,17 +15,17 @@ interface Skip extends Step {
 }
 
 export class Chain {
-  /** The revision to which the commits so far lead back. */
+  /** The next revision that the chain expects: the `previous` of its oldest commit so far, or at first the head. */
   reached: number;
   gapCount = 0;
   readonly #born: number;
   readonly #skips: Skip[] = [];
-  /** Stands for the store's next commit, which follows its head. */
+  /** A placeholder for the store's next commit, so that revisions above the head count as skipped. */
   readonly #next: Skip;
   #last: Skip;
 
   /**
-   * @param born the first number of this Redis, which has lost all earlier ones
+   * @param born the first sequence number that this Redis issued; it has lost all lower revisions
    * @param highest the highest revision that will be added
    */
   constructor({ head, born, highest }: Readonly<Record<'head' | 'born' | 'highest', number>>) {
@@ -44,10 +45,11 @@ export class Chain {
     return isOnChain;
   }
 
-  /** Whether the store had lost a revision when it committed a later one. */
+  /** Whether the store had already lost `revision` when it committed `later`. */
   readonly wasSkipped = (revision: number, later: number): boolean => {
     if (revision < this.#born && later >= this.#born) return true;
-    // A lost commit says nothing about those on the chain. If its clock was ahead, it even seems to pass over them.
+    // A skip by a commit that was itself lost counts only if `later` was lost, too. It says nothing about commits on
+    // the chain, and if Redis' clock was ahead at the time, it even seems to pass over them.
     return this.#listSkips(revision).some(
       (skip) => skip.revision <= later && (skip.isOnChain || this.isSkippedSince(later, 0)),
     );

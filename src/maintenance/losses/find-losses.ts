@@ -1,4 +1,6 @@
-/** Finds the lost writes that are still open: the store lacks their values, and no operator has accepted that. */
+/**
+ * Finds the confirmed writes that Redis has lost, unless their values are back or an operator has accepted the loss.
+ */
 import type { Engines } from '../../engines.ts';
 import { getDocument, type HistoryDocument, type HistorySummary } from '../../es/history-index.ts';
 import { readSummaries } from '../../es/history-links.ts';
@@ -14,18 +16,20 @@ import type { Survey } from './survey.ts';
 
 export interface Loss extends Lost {
   /**
-   * - `writable`: only repairs came after it.
-   * - `overtaken`: somebody has written the plan since, without having seen it.
+   * - `writable`: only repairs came after the lost write, so it is safe to write back.
+   * - `overtaken`: somebody has written the plan since, without having seen the lost write.
    * - `doubtful`: the plan is gone, and the history may lack a deliberate deletion.
    * - `deletion`: the plan was deleted, and is back.
    */
   readonly kind: 'writable' | 'overtaken' | 'doubtful' | 'deletion';
-  /** False if a gap in the history would explain it as well. */
+  /** False if the apparent loss could also be explained by a gap in the history. */
   readonly isProven: boolean;
   readonly branch: Branch;
   /** The plan in the store. */
   readonly present: Plan | undefined;
-  /** If it is overtaken, the present plan with the lost values. */
+  /**
+   * For an `overtaken` loss, the stored plan merged with the lost values, or the lost plan if they cannot be merged.
+   */
   readonly merged?: Plan;
 }
 
@@ -33,10 +37,12 @@ type Proof = Pick<Survey, 'chain' | 'gap'>;
 
 /** Plans that are read and written at the same time. */
 export const pagePlans = 50;
-/** So many later writes of a plan are compared with a lost one, to see whether somebody has repeated it. */
+/** Maximum number of a plan's later writes to compare with a lost one, to see whether somebody has repeated it. */
 const maxRivals = 20;
 
-/** Yields the losses of the suspects. Those of a plan are on one page, newest first. Throws `Failure`. */
+/**
+ * Yields the losses of the plans in `survey.suspects`. A plan's losses share a page, newest first. Throws `Failure`.
+ */
 export async function* findLosses(
   engines: Engines,
   survey: Survey,
@@ -61,7 +67,7 @@ export async function readLosses(
 ): Promise<Loss[]> {
   const { store, search } = engines;
   const recorded = Map.groupBy([...backedUp, ...(await readSummaries(search, plans))], ({ plan }) => plan);
-  // The store is read last, so that it has every revision of the history that it has not lost.
+  // Read the store after the history, so that a write made in between cannot seem to be lost.
   const states = await readManyIndexing(store, plans);
   const readOfPlan = async (plan: string) => {
     const read: Read = async (revision) =>
@@ -100,7 +106,7 @@ async function withNewest(recorded: readonly HistorySummary[], stored: number, r
 const toPlan = (found: { readonly body?: string } | undefined): Plan | undefined =>
   found?.body ? JSON.parse(found.body) : undefined;
 
-/** Returns undefined if nothing of the branch is missing. */
+/** Classifies the loss of a branch. Returns undefined if nothing of the branch is missing. */
 async function judge(
   branch: Branch,
   { stored, present, read }: { stored: number; present: Plan | undefined; read: Read },

@@ -1,7 +1,8 @@
 /**
- * An operator settles a loss by accepting it, or by applying its values over later writes. Either is a revision of the
- * plan, so the decision is in both engines and in every backup. Its reason names the lost revision, because 1.2.0 would
- * refuse to restore a new property. The history keeps these texts, so they must not change.
+ * An operator settles a lost write by accepting the loss, or by applying its values over later writes. Either action
+ * commits a revision of the plan, so the decision is in both engines and in every backup. The lost revision is named in
+ * the text of the `reason`, because 1.2.0 would refuse to restore a new property. The history keeps these texts, so
+ * they must not change.
  */
 import type { HistorySummary } from '../../es/history-index.ts';
 
@@ -15,7 +16,9 @@ export function findSettled({ statedByClient: { reason = '' } = {} }: HistorySum
   return readSettled(reason);
 }
 
-/** Returns a writer's reason as it is stored: with a period appended if it would otherwise settle a loss. */
+/**
+ * Returns a client's reason as it is stored. If it equals one of the texts above, a period is appended to disarm it.
+ */
 export function toWritersReason(reason: string): string {
   return readSettled(reason) === undefined ? reason : `${reason}.`;
 }

@@ -1,4 +1,4 @@
-/** Ends losses: by writing them back, by applying their values over later writes, or by accepting them. */
+/** Resolves lost writes: by writing them back, by applying their values over later writes, or by accepting the loss. */
 import type { Engines } from '../../engines.ts';
 import { canonical } from '../../lib/json/canonical.ts';
 import type { Plan } from '../../plan/types.ts';
@@ -26,7 +26,7 @@ export function writeAnyway(findFault: (plan: Plan) => string | undefined): Reme
       if (merged === undefined) return await writeBack(store, loss);
       const fault = findFault(merged);
       if (fault !== undefined) return { reason: `with the later writes, ${fault}. Edit the plan instead` };
-      // This is an edit of its own. A copy would hide the later writes from an undo or an import.
+      // Commit the merge as a new edit. With `copyOf`, it would hide the later writes from an undo or an import.
       const statedByClient = { reason: toAppliedReason(document.revision) };
       const facts = encodeFacts({ actorName: document.actorName });
       return await writeOver(store, stored, { ...document, statedByClient, body: canonical(merged) }, facts);
@@ -42,12 +42,12 @@ export const accept: Remedy = {
   },
 };
 
-/** Anti-entropy may repair a plan between its reading and its writing. */
+/** How often to retry a plan that changes between being read and written, as when anti-entropy repairs it. */
 const maxRaces = 3;
 
 /**
- * Yields each attempt to settle a loss. A rejected one is repeated while others succeed, because a plan that was written
- * may have given up objects that it needs. Throws `Failure`.
+ * Yields each attempt to settle a loss. A rejected attempt is repeated as long as others succeed, because writing
+ * another plan may have freed objectIds that the rejected one needs. Throws `Failure`.
  */
 export async function* settleLosses(
   engines: Engines,

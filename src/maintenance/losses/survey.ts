@@ -12,7 +12,7 @@ import { Chain } from './chain.ts';
 export interface Bounds {
   readonly head: number;
   readonly born: number;
-  /** The head, or a higher revision that the store has lost. */
+  /** The store's newest revision (`head`), or a higher one in the history, which the store has lost. */
   readonly highest: number;
   /** The history may lack revisions up to this number. */
   readonly gap: number;
@@ -20,32 +20,32 @@ export interface Bounds {
 
 export interface Survey extends Bounds {
   readonly chain: Chain;
-  /** No other plan has lost a write. */
+  /** The plans that may have lost a write. All other plans have lost none. */
   readonly suspects: readonly string[];
 }
 
 /** Throws `Failure('unavailable')`. */
 export async function readBounds({ store, search }: Engines): Promise<Bounds> {
-  // A commit is in the store before it is in the history. In this order, a new one cannot seem to be above the head.
+  // Read the history before the head. Commits reach Redis first, so a new one then cannot seem to be above the head.
   await refreshHistory(search);
   const recorded = await readHighestRevision(search);
   const head = Number(await readHead(store));
   const born = Number(await readBirth(store));
-  // Revisions count microseconds.
+  // Convert the time in milliseconds to a revision, which is a time in microseconds.
   const gap = ((await readGap(store)) ?? 0) * 1_000;
   return { head, born, highest: Math.max(head, recorded), gap };
 }
 
-/** Also waits until the history has every commit up to the head. Throws `Failure`. */
+/** Like `readBounds`, but also waits until the history has every commit up to the head. Throws `Failure`. */
 export async function readCompleteBounds(engines: Engines, signal: AbortSignal): Promise<Bounds> {
-  // After a loss of Elasticsearch, there may be no index to read yet.
+  // Wait before reading, too, because the history index may not exist yet if Elasticsearch has lost its data.
   await untilComplete(engines.store, signal);
   const bounds = await readBounds(engines);
   await untilComplete(engines.store, signal);
   return bounds;
 }
 
-/** Follows the chain through the history's revisions above `after`. Throws `Failure('unavailable')`. */
+/** Builds the chain of commits (`chain.ts`) from the history above `after`. Throws `Failure('unavailable')`. */
 export async function followChain(
   { search }: Pick<Engines, 'search'>,
   bounds: Omit<Bounds, 'gap'>,
@@ -65,13 +65,14 @@ export async function followChain(
   return chain;
 }
 
-/** Reads the whole chain. Throws `Failure('unavailable')`. */
+/** Follows the whole chain of commits, and lists the suspect plans. Throws `Failure('unavailable')`. */
 export async function surveyHistory(engines: Engines, bounds: Bounds, signal: AbortSignal): Promise<Survey> {
   const suspects = new Set<string>();
   const newest = new Map<string, Commit & { readonly gapCount: number }>();
   const chain = await followChain(engines, bounds, 0, signal, (commit, isOnChain, gapCount) => {
     if (!newest.has(commit.plan)) newest.set(commit.plan, { ...commit, gapCount });
-    // The commit that skipped this one may be in a gap. Then only the plan's own links show the loss.
+    // The commit that skipped this one may be missing from the history. Then only the `base` links between the plan's
+    // own revisions show the loss, so a plan with revisions on both sides of a gap is a suspect.
     const spansGap = newest.get(commit.plan)?.gapCount !== gapCount;
     if (!isOnChain || spansGap) suspects.add(commit.plan);
   });

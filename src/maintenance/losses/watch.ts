@@ -1,8 +1,8 @@
 /**
- * Notices lost writes without anybody asking. A history consumer checks when it starts, and then at intervals. It stores
- * the result in Redis, where the pipeline and the metrics read it.
+ * Checks in the background for confirmed writes that Redis has lost. A history consumer checks when it starts, and then
+ * at intervals. It stores the result in Redis, where `GET /v1/pipeline` and the metrics read it.
  *
- * Normally, a check reads only the commits since the last one. A Redis that comes back older also has an older result,
+ * Normally, a check reads only the commits since the last one. A Redis that was rolled back also has an older result,
  * so the next check covers what it has lost, even if every process has restarted. A check changes nothing else, so any
  * number of processes can make one, and die at any moment.
  */
@@ -17,7 +17,7 @@ import { type Bounds, followChain, readCompleteBounds, surveyHistory } from './s
 
 const minPauseMs = 2_000;
 const maxRetryMs = 30_000;
-/** While a loss is open, each check reads the whole chain. It then pauses this many times as long as that took. */
+/** The pause is at least this multiple of a check's duration: with an unresolved loss, it scans the whole history. */
 const pauseFactor = 5;
 
 interface WatchDeps extends Engines {
@@ -40,7 +40,7 @@ export async function watchLosses(deps: WatchDeps, signal: AbortSignal): Promise
   }
 }
 
-/** Returns how long it has kept the engines busy. */
+/** Runs one check and stores its result. Returns how many milliseconds it has kept the engines busy. */
 async function check(deps: WatchDeps, signal: AbortSignal): Promise<number> {
   const { store, logger } = deps;
   const bounds = await readCompleteBounds(deps, signal);
@@ -53,7 +53,7 @@ async function check(deps: WatchDeps, signal: AbortSignal): Promise<number> {
   return performance.now() - startedMs;
 }
 
-/** Returns the number of plans with a proven loss that is still open. Throws `Failure`. */
+/** Returns the number of plans with a proven loss that is neither recovered nor accepted. Throws `Failure`. */
 export async function countLostPlans(engines: Engines, bounds: Bounds, signal: AbortSignal): Promise<number> {
   const former = await readLossCheck(engines.store);
   if (former.plans === 0) {
@@ -69,6 +69,6 @@ export async function countLostPlans(engines: Engines, bounds: Bounds, signal: A
   return plans;
 }
 
-/** Counts plans, of which each may have several losses. */
+/** Counts the distinct plans that have a proven loss. */
 export const countProven = (losses: readonly Loss[]): number =>
   new Set(losses.filter(({ isProven }) => isProven).map(({ document }) => document.plan)).size;

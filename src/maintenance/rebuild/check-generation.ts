@@ -6,13 +6,15 @@ import { requestWrites } from '../../store/indexing/repair.ts';
 import { compareBuckets } from '../audit/compare-buckets.ts';
 import { repairDifferences } from '../audit/repair-differences.ts';
 
-/** Maximum number of audits that may find differences. Later repairs would not succeed either. */
+/**
+ * Maximum number of audits that may find differences. Beyond it, more repairs would not help, and the rebuild fails.
+ */
 const maxRounds = 5;
 
 /**
- * Compares count and checksum of each bucket in the next generation with Redis. Audits the buckets that differ or are
- * changing, or all if many plans are pending, and requests a repair of every plan that differs. Returns whether there
- * were no differences, or `never` after too many audits with differences.
+ * Compares a rebuild's new index with Redis, by the document count and checksum of each bucket of plans. Audits the
+ * buckets that differ or are changing, or all if many plans are pending, and requests a repair of every plan that
+ * differs. Returns whether there were no differences, or `never` after too many audits with differences.
  */
 export async function isClean(
   { store, search, logger }: Engines & { readonly logger: Logger },

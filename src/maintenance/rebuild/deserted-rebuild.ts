@@ -14,8 +14,8 @@ const minSilenceMs = 10_000;
 
 /**
  * Returns a function that tells whether another version's rebuild is deserted. It counts its calls instead of reading
- * the clock, so that a pause of the whole machine is no silence. An engine's failure begins the count again, because
- * that may be what holds up the other version.
+ * the clock, so that time in which the whole machine was paused does not count. An engine's failure restarts the count,
+ * because that may be what holds up the other version.
  *
  * @param everyMs the interval at which the function is called
  */

@@ -30,7 +30,6 @@ import { isOwn, type RunStepsDeps, runSteps } from './rebuild-steps.ts';
 /** Interval of the steps of a rebuild, and of checks while this process may not write. */
 const stepEveryMs = 1_000;
 
-/** Dependencies of the controller. */
 interface ControllerDeps extends RunStepsDeps, Pick<Config, 'outdatedIndex' | 'sweepEveryMs'> {
   readonly mappings: Mappings;
   /** Names this process for the lease. */

@@ -23,7 +23,7 @@ export interface RunStepsDeps extends Engines, Pick<Config, 'indexShards'> {
   readonly logger: Logger;
 }
 
-/** Why a rebuild fails, and begins again: until it is complete, its index has no copies. */
+/** The reason of a failed rebuild that restarts by itself. Its index has no replicas until it is filled. */
 const lostNode =
   'an Elasticsearch node that held part of the new index was lost; another rebuild is starting';
 
@@ -73,7 +73,7 @@ export async function runSteps(deps: RunStepsDeps, rebuild: Rebuild, signal: Abo
   await complete(deps, rebuild, live);
 }
 
-/** Creates the index before Redis knows of the rebuild: consumers would block without it. */
+/** Creates the new index, and only then tells consumers through Redis to write to it, or they would stall. */
 async function begin(
   { store, search, logger, indexShards: shards }: RunStepsDeps,
   { id, generation }: Rebuild,
@@ -89,8 +89,8 @@ async function begin(
 }
 
 /**
- * Makes the next generation live after the alias was moved, and drops the old one. Searches that name no index see both
- * for a moment, rather than none.
+ * Makes the new index live after the alias was moved, and drops the old one. The new index is unhidden first, so
+ * searches across all indices briefly see both, rather than neither.
  */
 async function complete(
   { store, search, logger }: RunStepsDeps,
