@@ -4,11 +4,11 @@ import type { Logger } from '../lib/log.ts';
 
 /** Something that a new API process tries before it becomes ready. */
 export interface Dependency {
-  /** Begins a sentence. */
+  /** Capitalized, because messages begin with it, as in "The identity provider has not answered yet." */
   readonly name: string;
   /**
-   * Resolves with undefined if it works, and with the reason if an operator must act. Rejects during an outage. The
-   * reason names no host or user, because `/readyz` needs no token.
+   * Resolves with undefined if the dependency works, and with the reason if an operator must act. Rejects during an
+   * outage. The reason names no host or user, because `/readyz` needs no token.
    */
   findRefusal(): Promise<string | undefined>;
 }
@@ -24,7 +24,7 @@ export interface Dependency {
  */
 export class AccessCheck {
   readonly #logger: Logger;
-  /** Has the dependencies that have not passed. The untried ones have no reason. */
+  /** Each dependency that has not passed → why it refuses this process, or undefined if it has not answered yet. */
   readonly #reasons: Map<Dependency, string | undefined>;
 
   constructor(dependencies: readonly Dependency[], logger: Logger) {

@@ -50,18 +50,18 @@ import { openAuthentication, toSignInSettings } from './authentication.ts';
 import { reportReady, type Telemetry, toState, untilAborted } from './role.ts';
 import { measureStore, untilPortIsShareable } from './shared-port.ts';
 
-/** Clients wait for these searches. */
+/** The timeout of requests to Elasticsearch. It is short, because API clients are waiting for them. */
 const searchTimeoutMs = 5_000;
 
 /*
  * The role `api`.
  *
- * joining    If other API processes listen on the port, the process waits until it is ready before it does, too.
+ * joining    If other API processes listen on the port, this one starts to listen only once it is ready.
  * serving    Ready once Redis answers, the cache is warm, and neither Elasticsearch nor an issuer refuses the process.
  * leaving    The process must stop. It is no longer ready, but serves as before for `shutdownGraceMs`, so that the load
  *            balancer notices before connections are refused. Answers ask their clients to close the connection.
  * draining   Accepts no more connections. Event streams and imports end with a reason, waits for the index end, and all
- *            other requests in flight are answered. The tail runs until then.
+ *            other requests in flight are answered. The cache follows the stream of changes until then.
  *
  * A SIGKILL is harmless at any time: every write that was acknowledged is durable, and no other process needs the state
  * of this one.
@@ -132,7 +132,7 @@ export async function runApi(
   const { keys, authenticate } = openAuthentication(config, logger, extractBearer);
   const nodes = openNodes(config, names);
   const nodeWatch = new NodeWatch(nodes);
-  // Learns the names of the nodes while they are up.
+  // Read the Elasticsearch nodes' names now, so that they are known if a node goes down later.
   void nodeWatch.read();
   const holders = new ShardHolders(search, nodeWatch);
   search.listShardHosts = () => holders.list();
@@ -236,7 +236,7 @@ export async function runApi(
   await stopHealth?.();
 }
 
-/** Each URL has its own credentials and certificate. */
+/** Opens a client for each Elasticsearch URL, because each has its own credentials and certificate. */
 function openNodes({ elasticsearchUrls, elasticsearchApiKey }: Config, names: Names): Node[] {
   return elasticsearchUrls.map((url) => ({
     url,

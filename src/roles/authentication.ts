@@ -53,7 +53,7 @@ export function openAuthentication(
   return { keys: issuers.map(({ keys }) => keys), authenticate: createAuthenticate(issuers, extractToken) };
 }
 
-/** Returns what anybody may know about signing in. */
+/** Returns the sign-in settings that are public. */
 export function toSignInSettings(config: Config) {
   const { authIssuer: issuer, authIssuers, authAudience } = config;
   return {

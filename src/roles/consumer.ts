@@ -29,9 +29,9 @@ import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
 
 const bulkTimeoutMs = 20_000;
-/** Waiting small changes of a backlog; steady writes leave a few. */
+/** This many waiting changes in the quick lane count as a backlog. Steady writes always leave a few waiting. */
 const minBacklog = 100;
-/** A connection that takes longer at the start is reported as a pause. */
+/** If connecting to Redis takes longer than this at startup, the process reports a stall and keeps trying. */
 const connectMs = 2_000;
 
 /** Dependencies of a consumer, without the broker. */
@@ -41,16 +41,16 @@ export interface ConsumerDeps extends Config {
   readonly bulks: BulkMeter;
   readonly pauses: PauseMeter;
   readonly logger: Logger;
-  /** By lane, the buffer of waiting messages. */
+  /** The waiting changes of each lane (work queue). */
   readonly buffers: Readonly<Record<Lane, BatchBuffer>>;
   readonly projecting: ProjectionMeter;
-  /** Whether so many announced changes wait that others may wait elsewhere, too. */
+  /** Whether this consumer has so many messages waiting that other consumers may have a backlog, too. */
   hasBacklog(): boolean;
 }
 
-/** The parts of a consumer that differ between projections. */
+/** The parts in which the search consumer and the history consumer differ. */
 export interface Consumer {
-  /** Whether it is running. */
+  /** Whether the consumer can work, for the readiness check. */
   ready(): boolean;
   /** Creates its index if necessary, for the store with this id. */
   prepare(storeId: string): Promise<void>;
@@ -63,7 +63,7 @@ export interface Consumer {
   ) => Promise<void>;
 }
 
-/** Runs a role that builds a projection. Returns after a clean stop. */
+/** Runs the role of a search or history consumer. Returns after a clean stop. */
 export async function runConsumerRole(
   name: string,
   makeConsumer: (deps: ConsumerDeps) => Consumer,
@@ -84,7 +84,8 @@ export async function runConsumerRole(
     search,
     logger,
     buffers,
-    // A loop takes more large plans than fit into a bulk, and puts the others back.
+    // Any recent batch of the bulk lane counts as a backlog. Its buffer's size would mislead, because the loop takes
+    // out more large plans than fit into one request, and puts the rest back only afterward.
     hasBacklog: () =>
       performance.now() < buffers.bulk.lastTakenMs + config.sweepAfterMs || buffers.quick.size >= minBacklog,
     bulks: measureBulks(metrics),

@@ -8,8 +8,8 @@ import { mapRedisErrors } from '../store/errors.ts';
 
 const connectMs = 10_000;
 /**
- * A page of a scan may take long on a busy cluster. Must be much shorter than the time for which the index remembers
- * deletes.
+ * The timeout of a command's requests to Elasticsearch, where a page of a scan may take long. It must stay far below
+ * `index.gc_deletes`, the time for which the index remembers deletes.
  */
 const searchTimeoutMs = 30_000;
 
@@ -28,7 +28,7 @@ export async function withStore<T>(
   }
 }
 
-/** The same with a connection to Elasticsearch, too. */
+/** Calls `work` with connections to Redis and Elasticsearch, and closes them. Throws `Failure('unavailable')`. */
 export function withEngines<T>(
   config: RedisAddress & Pick<Config, 'elasticsearchUrls' | 'elasticsearchApiKey' | 'namePrefix'>,
   work: (engines: Engines) => Promise<T>,

@@ -19,7 +19,7 @@ function historyConsumer(deps: ConsumerDeps): Consumer {
     prepare: (storeId) => ensureHistory(deps.search, storeId),
     async backgroundTasks(signal) {
       const blocking = openBlocking(deps, deps.logger);
-      // The loop reports it if there is no connection.
+      // A failure to connect is ignored here, because `consumeHistory` reports it and retries.
       await untilReady(blocking, connectMs).catch(() => {});
       await Promise.all([consumeHistory({ ...deps, blocking }, signal), watchLosses(deps, signal)]);
     },

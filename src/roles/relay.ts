@@ -30,7 +30,7 @@ import { lossesIn } from '../store/indexing/pipeline.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
 
-/** A connection that takes longer at the start is reported as a pause. */
+/** If connecting to Redis takes longer than this at startup, the process reports a stall and keeps trying. */
 const connectMs = 2_000;
 /** This role only reads the store id from Elasticsearch. */
 const searchTimeoutMs = 5_000;

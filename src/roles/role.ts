@@ -9,7 +9,7 @@ export interface Telemetry {
   readonly metrics: Metrics;
 }
 
-/** Returns the state of a role. It stops once `signal` is aborted. */
+/** Returns the state of a role, which is `stopping` once `signal` is aborted. */
 export function toState(isReady: boolean, signal: AbortSignal): RoleState {
   if (signal.aborted) return 'stopping';
   return isReady ? 'ready' : 'starting';

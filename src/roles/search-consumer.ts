@@ -13,7 +13,7 @@ import { Looks } from '../store/indexing/looks.ts';
 import { type Consumer, type ConsumerDeps, runConsumerRole } from './consumer.ts';
 import type { Telemetry } from './role.ts';
 
-/** A scrape must succeed while Elasticsearch is frozen. */
+/** How long a metrics scrape waits for Elasticsearch. The scrape must succeed even while the cluster is frozen. */
 const scrapeWaitMs = 1_000;
 
 /** Runs the role `search-consumer`. Returns after a clean stop. */
@@ -27,8 +27,8 @@ export function runSearchConsumer(config: Config, telemetry: Telemetry, signal: 
 }
 
 /**
- * Consumes only while the newest generation fits this version; otherwise messages would wait in this process instead of
- * going to another one.
+ * Consumes only while the newest search index has this version's mapping. Otherwise, messages would wait in this
+ * process instead of going to one that can index them.
  */
 function searchConsumer(deps: ConsumerDeps, searching: SearchMeter): Consumer {
   const claims = new Claims({ ...deps, searching });

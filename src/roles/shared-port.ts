@@ -36,8 +36,8 @@ interface Joining {
 
 /**
  * Resolves when this process may listen on the port: at once if it is free, otherwise when the process is ready to
- * answer, or `signal` is aborted. Call the returned function after that: until then, other processes wait. Throws if a
- * process of another store listens there.
+ * answer, or `signal` is aborted. Once listening, call the returned function to release the lock for which other
+ * starting processes wait. Throws if a process of another store listens there.
  */
 export async function untilPortIsShareable(
   { hostname, port, readStore, isReady }: Joining,
@@ -50,7 +50,7 @@ export async function untilPortIsShareable(
     const metrics = await readMetrics(`http://${host}:${port}/metrics`);
     if (metrics === undefined) return release;
     const other = /^planbase_store_info\{store="([^"]+)"/m.exec(metrics)?.[1];
-    // Read afterwards, because a new store may just have got its id.
+    // Read our store's id after the other process's, because a new store may have just been given its id.
     const own = (await isReady()) ? await readOwn(readStore) : undefined;
     if (own !== undefined && (other === undefined || other === own.id)) return release;
     release();
@@ -63,9 +63,9 @@ export async function untilPortIsShareable(
 }
 
 /**
- * Two processes that start at the same time would both find the port free, so only one at a time may look and listen.
- * Returns undefined while it is another one. Linux has such a socket without a file in each network, as it has the port,
- * and removes it with the process.
+ * Takes a lock, because two processes that start at the same time would both find the port free. Returns a function
+ * that releases it, or undefined if another process holds it. The lock is an abstract Unix socket of Linux: like the
+ * port, it belongs to the network namespace, and it disappears with the process.
  */
 function claim(port: number): (() => void) | undefined {
   try {
@@ -73,7 +73,7 @@ function claim(port: number): (() => void) | undefined {
     return () => socket.stop(true);
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'EADDRINUSE') return undefined;
-    // Other systems have no such sockets.
+    // Only Linux has abstract sockets. Elsewhere, go on without the lock.
     return () => {};
   }
 }
@@ -89,13 +89,13 @@ function readOwn(readStore: ReadStore): Promise<{ readonly id: string | undefine
 /** Returns the metrics of an API process that listens there; undefined if there is none, or it does not answer. */
 async function readMetrics(url: string): Promise<string | undefined> {
   try {
-    // Each new connection may reach another process.
+    // Do not keep the connection alive, so that the next poll can reach another process on the port.
     const response = await fetch(url, {
       headers: { connection: 'close' },
       signal: AbortSignal.timeout(answerMs),
     });
     const text = await response.text();
-    // A proxy may answer instead.
+    // Check that the answer comes from Planbase, because a proxy may answer instead.
     return text.includes('planbase_info{') ? text : undefined;
   } catch {
     return undefined;
