@@ -45,7 +45,7 @@ export async function untilPortIsShareable(
 ): Promise<() => void> {
   const host = { '0.0.0.0': '127.0.0.1', '::': '[::1]' }[hostname] ?? hostname;
   for (; port !== 0 && !signal.aborted; await delay(pollMs, signal)) {
-    const release = claim(port);
+    const release = lockPort(port);
     if (release === undefined) continue;
     const metrics = await readMetrics(`http://${host}:${port}/metrics`);
     if (metrics === undefined) return release;
@@ -67,7 +67,7 @@ export async function untilPortIsShareable(
  * that releases it, or undefined if another process holds it. The lock is an abstract Unix socket of Linux: like the
  * port, it belongs to the network namespace, and it disappears with the process.
  */
-function claim(port: number): (() => void) | undefined {
+function lockPort(port: number): (() => void) | undefined {
   try {
     const socket = Bun.listen({ unix: `\0planbase-port-${port}`, socket: { data() {} } });
     return () => socket.stop(true);

@@ -22,7 +22,7 @@ const scanKeys = 1_000;
 const maxFailures = 8;
 
 /** Repeats a call for some seconds if Redis is slow, so that one slow answer does not end a long backup. */
-async function patiently<T>(request: () => Promise<T>): Promise<T> {
+async function withRetries<T>(request: () => Promise<T>): Promise<T> {
   for (let failures = 1; ; failures++) {
     try {
       return await request();
@@ -72,7 +72,7 @@ export interface ChangePage {
  */
 export async function readChanges(store: Store, position: number): Promise<ChangePage | { oldest: number }> {
   // The Lua function returns the kind of result first.
-  const [kind, reached, , ...rest] = (await patiently(() =>
+  const [kind, reached, , ...rest] = (await withRetries(() =>
     call(store, 'feed_page', '', '1', position, pageChanges, pageBytes, 'facts'),
   )) as ['changes' | 'lost' | 'future', ...string[]];
   if (kind === 'future') throw new Failure('unavailable', 'Redis lost changes during the backup. Try again.');
@@ -96,7 +96,7 @@ export async function readChanges(store: Store, position: number): Promise<Chang
 /** Whether the stream has this revision. Throws `Failure('unavailable')`. */
 export async function hasChange({ redis, names }: Store, revision: number): Promise<boolean> {
   const id = `${revision}-0`;
-  return (await patiently(() => redis.xrange(names.changes, id, id))).length > 0;
+  return (await withRetries(() => redis.xrange(names.changes, id, id))).length > 0;
 }
 
 /** Reads the next existing plans by revision, up to `upTo`; undefined at the end. Throws `Failure('unavailable')`. */
@@ -105,13 +105,13 @@ export async function readPlans(
   after: string,
   upTo: number,
 ): Promise<{ readonly records: readonly PlanRecord[]; readonly reached: string } | undefined> {
-  const page = await patiently(() => readLiving(store, after, `${upTo}`));
+  const page = await withRetries(() => readLiving(store, after, `${upTo}`));
   return page && { records: page.plans.flatMap(toRecord), reached: page.reached };
 }
 
 /** Reads the plan whose current revision is `revision`, if there is one. */
 async function readPlanAt(store: Store, revision: string): Promise<readonly PlanRecord[]> {
-  const page = await patiently(() => readLiving(store, `${BigInt(revision) - 1n}`, revision));
+  const page = await withRetries(() => readLiving(store, `${BigInt(revision) - 1n}`, revision));
   return page?.plans.flatMap(toRecord) ?? [];
 }
 
@@ -125,7 +125,7 @@ async function* scan({ redis }: Store, prefix: string): AsyncGenerator<string[]>
   let cursor = '0';
   let { stream } = redis;
   do {
-    const [next, keys] = await patiently(() => {
+    const [next, keys] = await withRetries(() => {
       // Another connection may lead to another server, where the cursor would skip keys.
       if (redis.stream !== stream) cursor = '0';
       stream = redis.stream;
@@ -139,7 +139,7 @@ async function* scan({ redis }: Store, prefix: string): AsyncGenerator<string[]>
 /** Throws `Failure` if a backup would leave out a key or field that this version does not know. */
 export async function requireKnownStore(store: Store): Promise<void> {
   for await (const keys of scan(store, store.names.key('')))
-    await patiently(() => requireKnownKeys(store, keys));
+    await withRetries(() => requireKnownKeys(store, keys));
 }
 
 const keyPrefix = 'idempotency:';
@@ -151,7 +151,7 @@ export async function* readIdempotencyKeys(
 ): AsyncGenerator<readonly KeyRecord[]> {
   const root = store.names.key(keyPrefix);
   for await (const keys of scan(store, root)) {
-    const values = await patiently(() => store.redis.mget(keys));
+    const values = await withRetries(() => store.redis.mget(keys));
     yield keys.flatMap((key, index): KeyRecord[] => {
       const value = values[index];
       // The key has expired since the scan.
@@ -166,12 +166,12 @@ export async function* readIdempotencyKeys(
 
 /** Yields all dead letters, oldest first. Throws `Failure('unavailable')`. */
 export async function* readLetters({ redis, names }: Store): AsyncGenerator<readonly LetterRecord[]> {
-  const ids = await patiently(() => redis.zrange(names.key('dead-letters'), '0', '-1'));
+  const ids = await withRetries(() => redis.zrange(names.key('dead-letters'), '0', '-1'));
   for (const page of inGroups(ids, pageLetters)) {
     const letters = await Promise.all(
       page.map(async (id): Promise<LetterRecord[]> => {
         const fields = ['queue', 'plan', 'revision', 'summary', 'message'] as const;
-        const found = await patiently(() => redis.hmget(names.key(`dead-letter:${id}`), ...fields));
+        const found = await withRetries(() => redis.hmget(names.key(`dead-letter:${id}`), ...fields));
         // The dead letter was dropped or redriven after its ID was read.
         if (found[0] === null) return [];
         return [{ kind: 'letter', fields: [id, ...found.map((field) => field ?? '')] }];
@@ -191,7 +191,7 @@ export async function beginRestore(
   { id, born, position }: { readonly id: string; readonly born: string; readonly position: number },
 ): Promise<'ready' | 'data' | 'other'> {
   // The Lua function returns one of the strings in this cast.
-  const answer = await patiently(() => call(store, 'restore', 'begin', backup, id, born, position));
+  const answer = await withRetries(() => call(store, 'restore', 'begin', backup, id, born, position));
   return answer as 'ready' | 'data' | 'other';
 }
 
@@ -213,18 +213,18 @@ export async function restoreRevisions(
     body,
     objects.join('\n'),
   ]);
-  await patiently(() => call(store, 'restore', 'revisions', ...args));
+  await withRetries(() => call(store, 'restore', 'revisions', ...args));
 }
 
 /** A restored idempotency key lasts a full day again, because no client could retry while the store was lost. */
 const keepKeyS = 86_400;
 
 export async function restoreKey({ redis, names }: Store, { name, value }: KeyRecord): Promise<void> {
-  await patiently(() => redis.set(names.key(`${keyPrefix}${name}`), value, 'EX', keepKeyS));
+  await withRetries(() => redis.set(names.key(`${keyPrefix}${name}`), value, 'EX', keepKeyS));
 }
 
 export async function restoreLetter(store: Store, { fields }: LetterRecord): Promise<void> {
-  await patiently(() => call(store, 'restore', 'letter', ...fields));
+  await withRetries(() => call(store, 'restore', 'letter', ...fields));
 }
 
 /** One part of a market declaration; or an insurer's drug lists, or the drug names. */
@@ -242,11 +242,11 @@ const hashes = [
 
 /** Yields all market declarations and drug data, one part at a time. Throws `Failure('unavailable')`. */
 export async function* readMarkets({ redis, names }: Store): AsyncGenerator<readonly MarketRecord[]> {
-  for (const org of await patiently(() => redis.hkeys(names.key('markets')))) {
+  for (const org of await withRetries(() => redis.hkeys(names.key('markets')))) {
     for (const [kind, hash] of hashes) {
       const key = names.key(`${hash}:${org}`);
-      for (const field of await patiently(() => redis.hkeys(key))) {
-        const value = await patiently(() => redis.hget(key, field));
+      for (const field of await withRetries(() => redis.hkeys(key))) {
+        const value = await withRetries(() => redis.hget(key, field));
         if (value !== null) yield [{ kind, org, field, value }];
       }
     }
@@ -254,10 +254,10 @@ export async function* readMarkets({ redis, names }: Store): AsyncGenerator<read
 }
 
 export async function restoreMarket(store: Store, { kind, org, field, value }: MarketRecord): Promise<void> {
-  await patiently(() => call(store, 'restore', kind, org, field, value));
+  await withRetries(() => call(store, 'restore', kind, org, field, value));
 }
 
 /** Ends the restore, so that processes can use the store. Throws `Failure('unavailable')`. */
 export async function finishRestore(store: Store): Promise<void> {
-  await patiently(() => call(store, 'restore', 'finish'));
+  await withRetries(() => call(store, 'restore', 'finish'));
 }

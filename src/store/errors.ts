@@ -33,7 +33,7 @@ const temporary = new Set([
 const permanent = new Set(['ASK', 'DENIED', 'NOAUTH', 'NOPERM', 'WRONGPASS']);
 
 /** Redis reports these errors with the generic code `ERR`. Each pair is part of a message, and the code to use. */
-const disguised = [
+const codesByMessage = [
   ['The user executing the script', 'NOPERM'],
   ['ACL failure in script', 'NOPERM'],
   ['max number of clients reached', 'MAXCLIENTS'],
@@ -78,7 +78,7 @@ export function asFailure(error: unknown): unknown {
 }
 
 function readCode(message: string): string {
-  const found = disguised.find(([text]) => message.includes(text));
+  const found = codesByMessage.find(([text]) => message.includes(text));
   return found?.[1] ?? message.split(' ', 1)[0] ?? '';
 }
 

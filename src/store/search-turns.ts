@@ -35,7 +35,7 @@ export class SearchTurns {
   readonly #times: typeof defaultTimes;
   readonly #asking = new Turns(1);
   /** Whether this process is running a costly search that began while Redis was unreachable. */
-  #isAloneTaken = false;
+  #isLocalTurnTaken = false;
 
   constructor(store: Store, maxBytes: number, times: Partial<typeof defaultTimes> = {}) {
     this.#store = store;
@@ -70,7 +70,7 @@ export class SearchTurns {
       return this.#hold(turn);
     } catch (error) {
       if (!(error instanceof Failure) || bytes > this.maxBytes / 3) throw error;
-      return this.#takeAlone();
+      return this.#takeLocalTurn();
     }
   }
 
@@ -85,11 +85,11 @@ export class SearchTurns {
     };
   }
 
-  #takeAlone(): Release | undefined {
-    if (this.#isAloneTaken) return undefined;
-    this.#isAloneTaken = true;
+  #takeLocalTurn(): Release | undefined {
+    if (this.#isLocalTurnTaken) return undefined;
+    this.#isLocalTurnTaken = true;
     return () => {
-      this.#isAloneTaken = false;
+      this.#isLocalTurnTaken = false;
     };
   }
 }

@@ -53,7 +53,7 @@ export async function checkElasticsearch(
   const found = await Promise.all([
     findKnownFaults(version.number),
     ...live.map((index) => checkMapping(search, index)),
-    checkCopies(search, indices, put),
+    checkReplicas(search, indices, put),
     checkDisks(search, settings),
     findBlocks(settings, indices, put),
     checkAutomaticIndices(search, settings, put, live.length > 0),
@@ -104,7 +104,7 @@ async function readSettings(search: Search): Promise<Settings> {
   };
 }
 
-async function checkCopies(search: Search, indices: Indices, put: Put): Promise<(Finding | Note)[]> {
+async function checkReplicas(search: Search, indices: Indices, put: Put): Promise<(Finding | Note)[]> {
   const { number_of_data_nodes: nodes } = await search.cluster.health();
   if (nodes === 1) {
     const note =

@@ -58,7 +58,7 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
   if (known.store === undefined) return false;
   requireOwn(deps.store, indices, known.store);
   if (await reconcileHistory(deps, known, known.store, indices)) return true;
-  if (known.live === undefined) return nameFirst(deps, indices);
+  if (known.live === undefined) return nameFirstGeneration(deps, indices);
   // Drop lost generations before the new index is created, because the alias must not point to both.
   for (const lost of known.lost ?? []) {
     await failpoint('indices.drop', () => dropGeneration(deps.search, lost));
@@ -69,7 +69,7 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
     if (isFresh()) await createLive(deps, known.live, known.store, indices);
     return true;
   }
-  const other = findOther(deps.search, known, indices);
+  const other = findOtherAliased(deps.search, known, indices);
   // A rebuild has just moved the alias to its index. Leave the rest to the rebuild's controller.
   if (other !== undefined && other === known.next) return false;
   const isKnown = known.liveUuid !== undefined && known.liveUuid !== 'new';
@@ -78,7 +78,7 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
   if (other !== undefined) return followAlias(deps, known.live, other);
   if (isFresh()) await repairAlias(deps, known, listAliased(indices));
   await dropLeftovers(deps, indices);
-  return reconcileCopies(deps, known, indices);
+  return reconcileReplicas(deps, known, indices);
 }
 
 /**
@@ -86,7 +86,7 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
  * `dropReplicasAt`, it removes them during a backlog. If the index loses a shard while it has no replicas, it is
  * replaced like a deleted one. Returns whether the index was replaced.
  */
-async function reconcileCopies(deps: ReconcilerDeps, known: Known, indices: Indices): Promise<boolean> {
+async function reconcileReplicas(deps: ReconcilerDeps, known: Known, indices: Indices): Promise<boolean> {
   const { search, logger, dropReplicasAt } = deps;
   const { live = '', isComplete, pending } = known;
   const index = indices.get(live);
@@ -107,7 +107,7 @@ async function reconcileCopies(deps: ReconcilerDeps, known: Known, indices: Indi
 }
 
 /** Names the first live generation. If generations exist already, Redis has lost its data, and they are dropped. */
-async function nameFirst({ store, search, logger }: IndexDeps, indices: Indices): Promise<boolean> {
+async function nameFirstGeneration({ store, search, logger }: IndexDeps, indices: Indices): Promise<boolean> {
   const remains = [...indices.keys()].filter((index) => search.names.isGeneration(index));
   const live = await failpoint('indices.begin', () => replaceLive(store, {}, remains));
   if (remains.length > 0) logger.error({ live, remains }, 'redis lost its data, recreating search index');
@@ -135,7 +135,11 @@ async function createLive(
  * Returns the generation that has the alias instead of the live one, if there is one: a rebuild is about to finish, or
  * Redis was restored from a backup that is older than the last rebuild.
  */
-function findOther({ names }: Search, { live, lost = [] }: Known, indices: Indices): string | undefined {
+function findOtherAliased(
+  { names }: Search,
+  { live, lost = [] }: Known,
+  indices: Indices,
+): string | undefined {
   const [only = '', ...more] = listAliased(indices);
   const isOther = only !== live && names.isGeneration(only) && !lost.includes(only);
   return isOther && more.length === 0 ? only : undefined;
