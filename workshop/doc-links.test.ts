@@ -51,7 +51,7 @@ test('every page that a help text, message or comment names exists', () => {
   expect(named.filter(({ path, anchor }) => !exists(path, anchor))).toEqual([]);
 });
 
-// Their messages, Compose files, and reference of search fields name these. Moved pages have their current paths.
+// Released messages, Compose files, and references of search fields link here. Moved pages have today's paths.
 test.each([
   ['docs/operate/redis.md', 'memory'],
   ['docs/operate/systemd.md', 'elasticsearch-privileges'],

@@ -15,10 +15,10 @@ import { importPlans } from '../commands/import.ts';
 
 setDefaultTimeout(120_000);
 
-/** A plan in the API below; without a body if it was deleted. */
+/** A revision in the fake API below. The body is empty if the plan was deleted. */
 type Stored = LineDocument & { readonly revision: number; readonly actor: string };
 
-/** All revisions in the API, by plan. It reads lines and reports conflicts with the code of the real one. */
+/** All revisions in the fake API, by plan. The fake parses lines and reports conflicts with the real API's code. */
 const history = new Map<string, readonly Stored[]>();
 let newest = 1_796_088_011_987_654;
 /** Who changes the plans. */
@@ -57,7 +57,7 @@ function write(line: number, bytes: Uint8Array | undefined, existing: string | n
   return former === undefined ? answer(201, 'created') : answer(200, 'replaced');
 }
 
-/** After so many lines, the token has expired. */
+/** The number of lines after which the fake API treats the token as expired. */
 let maxLines = Number.POSITIVE_INFINITY;
 /** What somebody else does after the command has read the stored plans. */
 let beforeImport = () => {};
@@ -65,7 +65,7 @@ let changeSets = {};
 let lastChangeSet = '';
 /** The answer to an operation that needs insurance. */
 let findings = { status: 404, body: {} };
-/** Of an operator, who may import plans for other organizations. */
+/** The token claims of an operator, who may import plans for other organizations. */
 const claims = JSON.stringify({ org: 'example.com', sub: 'me', scope: 'plans:admin' });
 const bearer = `.${Buffer.from(claims).toString('base64url')}.`;
 const api = Bun.serve({
@@ -81,7 +81,7 @@ const api = Bun.serve({
       return Response.json(changeSets, { status: 'items' in changeSets ? 200 : 503 });
     if (pathname.endsWith('/findings')) return Response.json(findings.body, { status: findings.status });
     if (pathname === '/v1/plans') return Response.json({ items: [] });
-    // Like a version without market declarations.
+    // Acts like an older API, which lacks market declarations and these other routes.
     if (
       pathname.startsWith('/v1/markets/') ||
       ['/v1/me', '/v1/manifest', '/v1/transactions'].includes(pathname)
@@ -399,7 +399,7 @@ test('importing an edited export changes only the edited values, and keeps later
   expect((await run(edited, '--replace')).output).toContain('ann has changed it');
   expect(await run(edited, '--replace', '--overwrite')).toMatchObject({ code: 0 });
   expect(copays()).toEqual(['Scan 95', 'Scan review 35']);
-  // Both have changed one price. One's own newer changes stay without an option.
+  // The file and Ann have changed the same price. The importer's own later edits are kept without any option.
   const { code, output } = await run(prices('$30', '$99', revision), '--replace');
   expect([code, output]).toEqual([
     1,
@@ -407,7 +407,7 @@ test('importing an edited export changes only the edited values, and keeps later
       'Scan stays $95 copay: it was changed after the export, and the file says $99 copay',
     ),
   ]);
-  // A value that was changed back in the file does not stay without a word.
+  // The output also reports a stored value that stays although the file changes it back.
   expect(output).toContain(
     'Scan review stays $35 copay: it was changed after the export, and the file says $30 copay',
   );
@@ -678,13 +678,13 @@ test('--out converts without an API', async () => {
     'example.com:P:2026',
     'example.com:Q:2026',
   ]);
-  // To another program, too.
+  // --out can also write to a named pipe.
   const pipe = join(folder, 'pipe');
   Bun.spawnSync(['mkfifo', pipe]);
   const reader = Bun.spawn(['cat', pipe], { stdout: 'pipe' });
   expect(await run(undefined, '--out', pipe)).toMatchObject({ code: 0 });
   expect(await reader.stdout.text()).toBe(`${plans.join('\n')}\n`);
-  // Even onto itself.
+  // --out can even overwrite the input file.
   expect(await run(`[\n${plans.join(',\n')}\n]`, '--out', file)).toMatchObject({ code: 0 });
   expect(await Bun.file(file).text()).toBe(`${plans.join('\n')}\n`);
   expect(bodies()).toEqual([]);

@@ -14,7 +14,7 @@ const makePlan = (objectId: string, parts: readonly string[]): Plan => ({
   parts: parts.map((id) => ({ objectId: id })),
 });
 
-/** The rule of the API: an object that another plan has cannot be used. */
+/** A fake store with the API's rule that a plan cannot use an object of another plan. */
 class Store {
   readonly plans = new Map<string, Plan>();
 

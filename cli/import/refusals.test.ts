@@ -1,4 +1,4 @@
-/** An import does without what its token or an older API cannot do, but never takes a failure for that. */
+/** An import skips the steps that its token or an older API does not allow, but never skips one after an error. */
 
 import { afterAll, expect, test } from 'bun:test';
 import { toWithdrawal } from '../../insurance/plan-files/declarations.ts';

@@ -52,7 +52,7 @@ function makeCheckout() {
   return {
     at,
     run,
-    /** Of a package of each set. */
+    /** Returns the origin of one package from each set of packages. */
     readOrigins: () => ['jose', 'elysia', '@biomejs/biome'].map(readOrigin).join(),
     countRuns: () => fs.readFileSync(at('log'), 'utf8').split('\n').length - 1,
   };

@@ -22,7 +22,7 @@ const market = writeMarket([
 
 const run = (...args) => readEnd(Bun.spawn([process.execPath, 'cli/main.ts', ...args], { stderr: 'pipe' }));
 
-/** The lists are short, so they must be confirmed. */
+/** Publishes the files. Their drug lists are implausibly short, so they must be confirmed. */
 function publish(files) {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   return run('publish', site, ...Object.keys(files).map((name) => join(folder, name)), '--confirm-values');

@@ -25,7 +25,7 @@ test("of an operator's export, only the plans of the edition's organization are 
   expect(planCount).toBe(1);
 });
 
-/** An API in which an import withdraws the market and declares it again around each read of the head. */
+/** A fake API in which an import withdraws and redeclares the market whenever the latest position is read. */
 function serveImports(count: number) {
   let head = 0;
   const changes = (since: number) => ({

@@ -12,7 +12,7 @@ test('reads a short list of unindexed plans again each time', async () => {
 test('a long list of unindexed plans is cached, and gains each plan that changes during or after the read', async () => {
   const sales = new Sales();
   await sales.listIds(listOf(1_000), new Set(['meanwhile']));
-  // The tail skips holdings that have nothing in memory.
+  // The reader of the change stream skips caches whose size is 0, so the list must count toward the size.
   expect(sales.bytes).toBeGreaterThan(0);
   sales.set('plan-0', { planYear: 2026, counties: '48201' });
   sales.noteChange('plan-0');

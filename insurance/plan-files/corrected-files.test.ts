@@ -228,7 +228,7 @@ test('an edited plan is withdrawn only on request, and does not stop other corre
 
 test('while the history lags, a plan that may have edits stays', async () => {
   const store = await open([one, two]);
-  // Without marks, only the history shows whether an import has kept an edit.
+  // Without `marks` on revisions, only the history shows whether an import has kept an edit.
   store.hasLinks = false;
   await store.import(
     writeMarket([

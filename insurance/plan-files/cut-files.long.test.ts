@@ -13,7 +13,7 @@ import { openJson } from './json/open-json.ts';
 const root = `${import.meta.dir}/../..`;
 const readSample = (path: string) => readFileSync(`${root}/${path}`);
 
-/** Yields what is read of each beginning of a file, unless it is refused with an explanation. */
+/** Truncates a file at each byte and yields what is read, skipping lengths that are refused with an explanation. */
 async function* readCuts(content, read) {
   const bytes = Buffer.from(content);
   for (let length = 1; length < bytes.length; length++) {
@@ -101,7 +101,7 @@ test.each([
     const content = await (await write()).bytes();
     const read = (bytes) => convertFiles({ [name]: bytes });
     expect((await read(content)).plans).not.toBeEmpty();
-    // Without the four bytes of its signature, it is no table, and goes to the reader of JSON.
+    // A file that is cut within its four-byte signature is not recognized as a table, and goes to the JSON reader.
     expect(await Array.fromAsync(readCuts(content, read), ({ plans }) => plans)).toEqual([[], [], []]);
     const readJson = (bytes) => Array.fromAsync(openJson(new File([bytes], name)).read({}));
     expect(await Array.fromAsync(readCuts(content.subarray(0, 4), readJson))).toEqual([]);
@@ -116,7 +116,7 @@ test.each([
   ['an array', JSON.stringify(plans), 0],
   ['an indented array', JSON.stringify(plans, null, 2), 0],
   ['an export with marks', toLines([{ token: '1' }, ...plans, { token: '2', complete: true }]), 0],
-  // Before and after the line break.
+  // Two cuts are undetectable: just before and just after the line break.
   ['lines', toLines(plans), 2],
 ])(
   'truncated JSON in the form of %s is reported wherever that is detectable',

@@ -32,7 +32,7 @@ async function readPlans(files) {
   return { result, said: [...said, ...incomplete, ...result.flatMap((plan) => checkPlan(plan))] };
 }
 
-/** The review has the cells as they were written, and a further header moves the rows below it. */
+/** Returns a result and its messages, without the review: harmless damage changes its raw cells and row numbers. */
 function toOutcome({ notes, review: _, ...result }) {
   const problems = [result, ...(result.clients ?? result.employees)].flatMap((each) => each.problems ?? []);
   return { result, said: [...notes.filter((note) => !note.includes('second header')), ...problems] };
@@ -97,7 +97,7 @@ function damage(rows) {
       (cell) => cell.replace(/"$/, ''),
     ),
   });
-  // Two marks in one row are a valid quoted cell.
+  // Damages at most one cell per row, because two quotation marks in one row can form a valid quoted cell.
   const quotes = fc
     .uniqueArray(slip, { minLength: 1, maxLength: 2, selector: ({ place }) => place.row })
     .map((slips) => slips.reduce((table, { place, change }) => edit(table, place, change), rows));
@@ -117,7 +117,7 @@ function damage(rows) {
   return fc.oneof({ arbitrary: quotes, weight: 4 }, joined, nulls);
 }
 
-/** Leaves out row numbers, and the marks that may stay in their own cell: quotes, and `N/A` as somebody's note. */
+/** Removes row numbers and harmless damage: quotation marks that stay in their cell, and `N/A` as a note. */
 function withoutMarks(result) {
   const text = JSON.stringify(result, (name, value) => {
     if (/^rows?$/.test(name) || (/^(?:notes|exclusions)$/.test(name) && value === 'N/A')) return undefined;

@@ -8,7 +8,7 @@ const raised = plans.map((plan) => ({ ...plan, rate: 420 }));
 const landscape = { 'landscape.csv': writeLandscape(plans.map((plan) => toRow(plan))) };
 const findSource = (store) => store.markets['TX 2027'].sources[0]?.source;
 
-/** Gives the rows of each file these dates, and those that are left the last. */
+/** Adds a column with these dates to the rows of each file. Any further rows get the last date. */
 function withDates(files, dates) {
   const dated = Object.entries(dates).map(([name, days]) => {
     const lines = files[name].split('\n');

@@ -59,7 +59,7 @@ test('a table gives the same plans however a spreadsheet saves it', async () => 
   for (const [name, content] of Object.entries(forms)) {
     expect([name, (await convertFiles({ [name]: content })).plans]).toEqual([name, expected]);
   }
-  // Spreadsheets store numbers and days as such.
+  // A workbook has numbers and dates as typed cells, not as text.
   const cells = rows.map((row) =>
     row.map((text) => {
       const day = /^\d{4}-\d\d-\d\d$/.test(text) && new Date(`${text}T00:00:00Z`);
@@ -151,7 +151,7 @@ test('uses no cell that contradicts another one', async () => {
       expect.stringContaining('"$45" contradicts "$30"'),
     ],
   });
-  // Two different services with one name for both, and twice the same row.
+  // A row that is repeated exactly is not a contradiction.
   expect((await read(withRows(visit, visit))).prices).toEqual([['Visit', 30]]);
 });
 

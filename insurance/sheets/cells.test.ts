@@ -21,7 +21,7 @@ test.each([
   ['0,5', 0.5],
   ["1'250", 1250],
   ['1\u00a0000', 1000],
-  // It could also be 1250.
+  // "1.250" could mean 1.25 or 1250.
   ['1.250', undefined],
   ['free', undefined],
   ['$', undefined],

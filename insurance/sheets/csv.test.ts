@@ -8,7 +8,7 @@ async function* toChunks(bytes: Uint8Array, size: number) {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
 }
 
-/** Returns all records with their marks, or the message. */
+/** Returns all records, each with whether it is malformed, or else the error's message. */
 const collect = (batches) =>
   Array.fromAsync(batches).then(
     (all) => all.flat().map((cells) => ({ cells, isMalformed: isMalformed(cells) })),

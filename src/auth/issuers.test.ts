@@ -23,7 +23,7 @@ const unlisted = { code: 'invalid-token', detail: expect.stringContaining('has n
 const cognito = { client_id: '1example23456789' };
 const auth0 = { aud: ['https://planbase.example'], org_id: 'org_1' };
 
-/** Tokens as the pages that docs/operate/sign-in.md names describe them. */
+/** Each provider's tokens, as described in its documentation, to which docs/operate/sign-in.md links. */
 const tokens: readonly (readonly [issuer: string, bearer: string, claims: Members, expected: object])[] = [
   ['Google', 'a listed person', ann, { org: 'acme.com', scopes: both }],
   [
@@ -191,7 +191,7 @@ test('several issuers, each with its own rules and keys', async () => {
     issuer: other.url,
     org: 't',
   });
-  // The key of one issuer signs no token of the other.
+  // A token that names one issuer but is signed with the other's key is rejected.
   expect(await verify(await bearer(issuer, { iss: other.url, aud: 'b' }))).toHaveProperty('code');
   expect(await verify(await bearer(other, { iss: issuer.url }))).toHaveProperty('code');
   expect(await verify(await bearer(other, { aud: 'planbase' }))).toHaveProperty('code');

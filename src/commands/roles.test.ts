@@ -11,7 +11,7 @@ test.each([
   ['unhandledRejection', "Promise.reject(new Error('broken at redis://:secret@host'))"],
 ])('a role logs an %s and exits', async (event, fault) => {
   const preload = join(folder, `${event}.ts`);
-  // A role that has started waits for SIGTERM.
+  // Triggers the fault once the role has started, which its SIGTERM listener shows.
   writeFileSync(preload, `setInterval(() => { if (process.listenerCount('SIGTERM') > 0) ${fault} }, 50);`);
   await using role = Bun.spawn([process.execPath, '--preload', preload, 'src/main.ts', 'relay'], {
     env: {

@@ -29,7 +29,7 @@ test('writes units that systemd accepts, with a port for each process', () => {
   const relay = readFileSync(join(folder, 'planbase-relay@.service'), 'utf8');
   expect(relay).toContain(' HEALTH_PORT=808%i ');
   expect(readFileSync(join(folder, 'planbase-api@.service'), 'utf8')).toContain(' API_HEALTH_PORT=811%i ');
-  // Part of systemd, which some machines lack.
+  // Some machines have no systemd, and so no systemd-analyze.
   if (Bun.which('systemd-analyze') === null) return;
   const names = ['api', 'relay', 'search-consumer', 'history-consumer'].map(
     (role) => `planbase-${role}@1.service`,

@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import { properties } from './generation.ts';
 import { fieldGroups } from './indexed-fields.ts';
 
-/** The fields of 1.2.0, which came before the first marker. Never add to them. */
+/** The fields of 1.2.0, which predate markers (indexed values that show which fields a plan has). Never add any. */
 const unmarkedFields = `
   _org objectId objectType planType planType.sort creationDate planName planName.keyword planName.sort issuer
   issuer.text planYear validFrom validTo state market metalLevel birthCost diabetesCost fractureCost deductible copay

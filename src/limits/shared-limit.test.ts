@@ -51,7 +51,7 @@ test('anonymous callers together hold at most a quarter, and nothing of their or
   const first = limit.open(at('192.0.2.1'));
   expect(first.grow(2)).toBe(true);
   expect(limit.exhausted(at('192.0.2.1'))).toBe('caller');
-  // The other half is for addresses that hold little.
+  // The other half of the anonymous share is reserved for addresses that hold few slots.
   expect(limit.open(at('192.0.2.2')).grow(2)).toBe(false);
   for (const address of ['192.0.2.2', '192.0.2.4']) expect(limit.open(at(address)).grow(1)).toBe(true);
   expect(limit.exhausted(at('192.0.2.3'))).toBe('total');

@@ -30,7 +30,7 @@ const accepts = ($ref: string, value: string) => ajv.validate({ $ref }, value);
 test('indexed text fields refuse lone surrogates, except exclusions and notes', () => {
   const fields = listFields('keyword', 'text');
   expect(fields.length).toBeGreaterThan(10);
-  // These were released before they were indexed, so `planDocuments` repairs them instead.
+  // These properties were released before they were indexed, so `planDocuments` repairs their text instead.
   const repaired = ['exclusions', 'notes'].map(
     (name) => `contract#/components/schemas/Benefit/properties/${name}`,
   );

@@ -5,7 +5,7 @@ import type { Handlers } from './generated/handlers.ts';
 import { createServer } from './server.ts';
 import { servingOptions } from './serving.fixture.ts';
 
-// Every request is answered before its handler.
+// Every request here is refused before it reaches a handler.
 const handlers = {} as unknown as Handlers<undefined>;
 const server = createServer({ ...servingOptions().options, handlers, context: undefined });
 

@@ -23,7 +23,7 @@ test('limits each organization by itself, and says how many requests are left', 
     }),
   );
   expect(charge(caller('b'))).toMatchObject({ ratelimit: '"org";r=1;t=60' });
-  // Without an organization, each subject counts as one.
+  // A caller without an organization is limited by its token's subject.
   charge(caller(undefined));
   charge(caller(undefined));
   expect(() => charge(caller(undefined))).toThrow();

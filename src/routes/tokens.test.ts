@@ -101,7 +101,7 @@ test('every operation refuses a token without its scope, and accepts one with it
       403,
     ]);
     expect([...reached]).toEqual([]);
-    // Other parts of the request may be missing.
+    // The request may still fail for a missing parameter or body, but not for its token.
     expect((await send(operation, await issuer.sign({ scope: scopes.join(' ') }))).status).not.toBeOneOf([
       401, 403,
     ]);

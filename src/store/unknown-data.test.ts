@@ -11,6 +11,6 @@ test('backups know every key that this version writes', () => {
   const text = sources.map((path) => readFileSync(join(src, path), 'utf8')).join('');
   const kinds = new Set([...text.matchAll(/(?:ROOT \.\. |\.key\()['`]([\w-]+)/g)].map(([, kind]) => kind));
   expect(kinds).toContain('markets');
-  // Those are channels.
+  // These three names are Pub/Sub channels, not keys.
   expect([...kinds.difference(keyKinds)].sort()).toEqual(['barrier', 'finished-cursors', 'looks']);
 });

@@ -44,7 +44,7 @@ export async function startControlPlane() {
     'etcd-servers': etcd,
     'bind-address': '127.0.0.1',
     'advertise-address': '127.0.0.1',
-    // The others refuse a loopback address.
+    // The other types of reconciler refuse a loopback address.
     'endpoint-reconciler-type': 'none',
     'secure-port': port,
     'cert-dir': folder,

@@ -30,7 +30,7 @@ interface Taken {
   /** The value and the operation, as the description names them. */
   readonly value: string;
   readonly from: string;
-  /** Its position, if the answer is a list. By default, the first. */
+  /** The index of the item that has the value, if the answer is a list. By default, the first item. */
   readonly at?: number;
 }
 const revision = { parameter: 'revision', value: 'revision', from: 'listRevisions' };

@@ -370,7 +370,7 @@ test('the image fetches, imports, exports and publishes plans, as its unprivileg
   } finally {
     await engine.run(['docker', 'rm', '--force', 'mirror']);
   }
-  // Their folder is read-only.
+  // The folder with these example files is read-only.
   await runCommand('import', 'examples/plans.csv', 'examples/premiums.csv');
   await runCommand('export', '--out', '/files/plans.ndjson');
   expect(readFileSync(join(files, 'plans.ndjson'), 'utf8')).toMatch(/LHT-100/);

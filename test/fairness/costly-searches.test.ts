@@ -138,7 +138,7 @@ const inBenefits = (query, inner_hits) => ({ nested: { path: 'benefits', query, 
 const textFields = ['planName^3', 'issuer', 'benefits.name', 'benefits.notes'];
 const toWords = (count, variant) => many(count, (at) => `physical${at}${variant}`).join(' ');
 
-/** The same for `/v1/elastic`. Each makes a list of searches, and several are sent as one `_msearch`. */
+/** Like `kinds`, but for `/v1/elastic`. Each makes a list of searches, and several are sent as one `_msearch`. */
 const planKinds = {
   incompleteWords: (scale, variant) => {
     const queries = many(scale, (at) => ({

@@ -28,7 +28,7 @@ export async function startMachine(tar: string) {
   const stop = async () => {
     boot.kill('SIGKILL');
     await boot.exited;
-    // Its mounts exist only in its own namespace.
+    // Removing the folder is safe, because the machine's mounts exist only in its own namespace.
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
   try {

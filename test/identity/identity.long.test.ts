@@ -49,7 +49,7 @@ test('processes with the wrong Redis report it and change nothing', async () => 
   const pipeline = await call('GET', '/v1/pipeline', { base, headers: admin });
   expect(await pipeline.json()).toMatchObject({ store: { refusal: expect.stringContaining('REDIS_URL') } });
 
-  // The same with a Redis that has another store.
+  // The processes also refuse a Redis that holds another store.
   await other.store.redis.hset(names.state, 'store', 'another');
   for (const each of started)
     await untilNotReady(each, 'This Redis has the store another, but Elasticsearch has');

@@ -7,8 +7,8 @@ export interface Step {
   /** What a write makes of the plan. Also chooses the media type of a patch. */
   readonly value: number;
   /**
-   * Of a replacement, patch or deletion. `seen`: the last known entity tag of the plan; `old`: one that never matches;
-   * `new`: there must be no plan.
+   * The precondition of a replacement, patch or deletion. `seen`: the last known entity tag of the plan; `old`: a tag
+   * that never matches; `new`: there must be no plan.
    */
   readonly condition: 'seen' | 'old' | 'any' | 'none' | 'new';
 }

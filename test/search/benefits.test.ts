@@ -80,7 +80,7 @@ test.each([
 
 test.each([
   ['serviceCopayMin=100&sort=serviceCopay', { serviceCopay: 500, deductibleApplies: 'first' }],
-  // That of the therapy is no fixed price.
+  // Therapy does not match: its $20 copay comes with coinsurance, so it is not a fixed price.
   ['serviceCopayMax=40&sort=-serviceCopay', { serviceCopay: 30, deductibleApplies: 'no' }],
   ['sort=serviceCopay', { serviceCopay: 20, coinsurance: 0.4, deductibleApplies: 'first' }],
   ['serviceDeductibleMax=0&sort=serviceCopay', { serviceCopay: 30, deductibleApplies: 'no' }],

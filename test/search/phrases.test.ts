@@ -80,7 +80,7 @@ test.each([
 
 test('a whole name or ID puts its plan first', async () => {
   for (const [row, { objectId, planName }] of plans.entries()) {
-    // That name is also the ID of another plan.
+    // "Heron" is also the ID of another plan, so that name is not searched.
     for (const q of planName === 'Heron' ? [objectId] : [objectId, planName.toUpperCase()])
       expect((await list({ q, sort: 'relevance' })).rows[0], q).toBe(row);
   }

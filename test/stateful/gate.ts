@@ -2,7 +2,7 @@
 export class Gate {
   /** After so many lines of an import, its token expires. */
   maxLines = Number.POSITIVE_INFINITY;
-  /** That of the last write. */
+  /** The change set of the last write. */
   changeSet = '';
   beforeRequest: (() => Promise<void>) | undefined;
   #requestCount = 0;

@@ -38,7 +38,7 @@ test('a claim on a plan remains when another consumer marks the plan as indexed'
   const held = await claim(store, 10, 0, -1_000);
   await markPlans('p');
   expect(await state('p')).toBe('searchable');
-  // Its holder may have died during a write.
+  // The expired claim is handed out again, because its holder may have died during a write.
   const again = await claim(store, 10, claimMs);
   expect([held.plans, again.plans]).toEqual([['p'], ['p']]);
   expect(await mark(store, [{ ...(await read('p')), claim: again.claim }])).toEqual(['done']);

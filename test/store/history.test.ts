@@ -55,7 +55,7 @@ test('claims revisions with all their data, and only once', async () => {
   ]);
   expect(hasMore).toBe(false);
   await create('r');
-  // Its organization is claimed.
+  // Plan r must wait, because the first claim still holds its organization.
   expect((await claim()).plans).toEqual([]);
   await mark();
   const rest = await claim();

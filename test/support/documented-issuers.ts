@@ -37,7 +37,7 @@ const ofEditor = ['plans:read', 'plans:write'];
 
 /** How issuers treat requests for access tokens, by their documentation. */
 const grants: Readonly<Record<string, Grant>> = {
-  // Its access tokens are no JWTs, and browsers cannot exchange codes, because clients have a secret.
+  // Google's access tokens are not JWTs, and browsers cannot exchange codes, because its clients have a secret.
   Google() {
     throw new Refusal('unsupported_grant_type');
   },

@@ -43,7 +43,7 @@ export async function createRealm(api: string, changes: object = {}) {
     issuer,
     org,
     admin,
-    /** Those of the manual. */
+    /** The settings that the manual gives for Keycloak. */
     settings: withIssuer(documented('Keycloak'), issuer),
     /** Returns an access token, like `asJob`. */
     asPerson: (name: Person, scope: string, client = page) => signIn(issuer, name, { ...client, scope }),

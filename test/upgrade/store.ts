@@ -11,7 +11,7 @@ export interface Change {
   readonly operation: string;
   readonly org: string;
   readonly actor: string;
-  /** The reason that imports give since 06dd27fa, and the change set since 285f9293. */
+  /** The reason that imports give since 06dd27fa, and the change set since 1.1.0. */
   readonly statedByClient?: { readonly reason?: string; readonly changeSet?: string };
   /** Milliseconds since 1970. */
   readonly at: string;

@@ -10,7 +10,7 @@ import { CatalogTable } from './catalog-table.ts';
 
 const runs = { numRuns: 30 };
 
-/** Each changes what one cell of an export shows. */
+/** Edits of a plan, each of which changes one cell of its export. */
 const edits = [
   (plan) => Object.assign(plan, { planName: '007' }),
   (plan) => Object.assign(plan, { custom: { ...plan.custom, number: -14.625 } }),

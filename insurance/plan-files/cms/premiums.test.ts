@@ -13,9 +13,9 @@ const wholeYear = '2026-01-01,2026-12-31';
 interface Market {
   readonly state?: string;
   readonly offering?: string;
-  /** From the rating area on. */
+  /** Rows of the rate file, with the cells from the rating area on. */
   readonly rates?: readonly string[];
-  /** From `CoverEntireState` on. */
+  /** Rows of the service area file, with the cells from `CoverEntireState` on. */
   readonly areas?: readonly string[];
   readonly tables?: readonly string[];
 }
@@ -39,7 +39,7 @@ async function convert(market: Market) {
   return { premiums: plans[0]?.premiums ?? [], said };
 }
 
-/** @param rows from the age on */
+/** @param rows rows of the rate file, with the cells from the age on */
 async function convertRates(rows: readonly string[], offering = '') {
   const { premiums, said } = await convert({ offering, rates: rows.map((row) => `1,${wholeYear},${row}`) });
   const { ratingArea, counties, ...rates } = premiums[0] ?? {};
@@ -306,7 +306,7 @@ test('names rates of another year instead of using them', async () => {
 test('stored plans get their rates in an order that does not change, so that an import can continue', async () => {
   const { 'plans.csv': _, ...rates } = toFiles({});
   const files = Object.entries(rates).map(([name, content]) => new File([content], name));
-  // The last one has no rates in the files, and keeps its own.
+  // The last plan has no rates in the files, and keeps its stored ones.
   const stored = ['11111WY0010001-00', '11111WY0010001-01', '11111WY0010002-01'].map((hiosPlanId) => ({
     objectId: hiosPlanId,
     planYear: 2026,

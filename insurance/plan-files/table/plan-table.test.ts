@@ -275,7 +275,7 @@ test.each(['plans.csv', 'plans.xlsx'])('premiums have a table of their own: %s',
     return (await readStated(some)).map((stated) => mergeStated(stated, stored).plan?.premiums);
   };
   expect((await convert(files))[0]).toEqual(premiums);
-  // Prices alone, and plans without them, leave the rest as it is.
+  // Importing only the premiums, or only the plans, keeps the stored premiums.
   for (const file of files) expect((await convert([file]))[0]).toEqual(premiums);
 });
 

@@ -42,7 +42,7 @@ test.each([
 
 test.each([
   [{ copay: 30, deductibleApplies: 'first' }, '$30.00 Copay after deductible', ''],
-  // Its text has become wrong.
+  // The stored text, "$9", no longer matches the price.
   [
     { copay: 1.125, per: 'day', deductibleApplies: 'also', text: '$9' },
     '$1.1250 Copay per Day with deductible',

@@ -32,7 +32,7 @@ test.each([
     { attempts: 103, firstMs: 1_000, lastMs: 5_000, reason: expect.stringContaining('101 times') },
   ],
   ['search.bulk', 'rejected', { attempts: 3, reason: 'Rejected by a consumer.' }],
-  // The end of a delay is no failure.
+  // Expiring from a retry queue only ends the delay, and does not count as a failed attempt.
   ['search.retry.100', 'expired', noted],
 ])('a dead letter counts the attempts of a message that has left %s as %s', (queue, reason, expected) => {
   const death = { queue: names.queue(queue), reason, time: { value: 5 } };

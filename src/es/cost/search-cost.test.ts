@@ -7,7 +7,7 @@ import { measureSearch } from './search-cost.ts';
 const signs = "acegikmoqsuwy02468ACEGIKMOQSUWY!#%')+-/;=";
 const doubling = `*a???????${'a'.repeat(29)}cegikmoqsuwy02468ln`;
 
-// `ramBytesUsed` of Lucene 8.11.3.
+// The expected sizes are what `ramBytesUsed` reports in Lucene 8.11.3.
 test.each([
   [19_643, measureWildcard('*care*', false)],
   [361_771, measureWildcard('*a???????', false)],

@@ -113,8 +113,7 @@ test('merging the same parts again changes nothing', () => {
   fc.assert(
     fc.property(tree, tree, (target, { objectId: _, ...parts }) => {
       const once = merge(target, parts);
-      // If a part has replaced a property's only object, parts that named objects inside the old one add new objects
-      // now.
+      // Skips merges that replaced an object: in a second merge, parts that matched its children would add objects.
       fc.pre(ids(target).every((each) => ids(once).includes(each)));
       // If a part adds an object that exists elsewhere in the tree, the result is no valid plan, and is rejected.
       fc.pre(new Set(ids(once)).size === ids(once).length);

@@ -58,7 +58,7 @@ function readStatus(path: string): Promise<string> {
   return promise;
 }
 
-/** The part in which the page's copy of the contract differs. */
+/** The part of the contract that differs in Swagger UI's copy. */
 interface Secured {
   components: { securitySchemes: { oauth: { flows: Record<string, Record<string, unknown>> } } };
 }

@@ -75,7 +75,7 @@ test('a line deletes a plan that nobody has changed since', async () => {
   ]);
   const stored = (await exportAll()).map((line) => JSON.parse(line).plan.objectId);
   expect(ids.filter((id) => stored.includes(id))).toEqual([ids[1]]);
-  // The same import again, and a plan that was created again after its deletion.
+  // Repeats two of the lines, and in between creates a deleted plan again.
   const again = await send([lines[0] ?? '', planLine('gone'), lines[2] ?? ''], 'replace');
   expect(again.map(({ status, outcome }) => outcome ?? status)).toEqual(['unchanged', 'created', 412]);
 });

@@ -130,7 +130,7 @@ test.each(seeds.flatMap((seed) => Object.keys(writes).map((name) => [name, seed]
     const { direct, connectByProxy, newPlan, token } = openOrg();
     const random = makeRandom(seed);
     for (const { status, body, headers, isAfter } of proxyAnswers(random)) {
-      // That is exactly Planbase's answer behind a gateway that hides headers.
+      // A bare 204 looks exactly like Planbase's own response behind a gateway that hides headers.
       if (name === 'delete' && status === 204) continue;
       const stored = await direct.plans.create(newPlan());
       let isWrite = false;

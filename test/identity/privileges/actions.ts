@@ -35,7 +35,7 @@ export const actions = {
   searchShards: ['indices:admin/shards/search_shards'],
   // Only bulks.
   'transport.request': ['indices:data/write/bulk', 'indices:data/write/index', 'indices:data/write/delete'],
-  // Their callers accept a 403.
+  // These calls need no privilege, because their callers accept a 403.
   'indices.existsIndexTemplate': [],
   'indices.putIndexTemplate': [],
   // Everyone may.

@@ -11,7 +11,7 @@ export interface Exchange {
   readonly body: unknown;
 }
 
-/** Their `Change-Token` is a position in the feed, which a client keeps apart from the token of its writes. */
+/** Routes whose `Change-Token` is a position in the feed, which a client keeps apart from its writes' token. */
 const returnsPosition = /^\/v1\/(changes|exports|manifest)/;
 
 /** A program that sends back the last `Change-Token` that it has received, and records all that it is told. */

@@ -6,7 +6,7 @@ import { toDefault } from '../review-types.ts';
 const defaults = [toDefault('planYear', '2027'), toDefault('planType', 'PPO'), toDefault('deductible', '7')];
 const accept = (csv, given = defaults) => convertCatalog(csv, { given, isAccepted: true });
 
-/** Gives the answers whose labels begin like this. Each must be needed, and no question may remain. */
+/** Chooses the answers whose labels begin with `labels`. Each must be needed, and no question may remain. */
 async function answer(csv, ...labels) {
   const given = [...defaults];
   for (const label of labels) {
