@@ -14,13 +14,13 @@ const unmarkedFields = `
 /** The fields that each marker stands for. Never add to a released marker, because plans have it without the new field. */
 const fieldsByMarker = {
   tokens: 'joinTokens repeatsCode',
-  newFields: `
+  fieldsSince14: `
     per freeVisits copayVisits maxCopayDays maxCoinsurance isExcludedFromOutOfPocketLimit exclusions notes
     planCostShares_deductible planCostShares_copay planCostShares_familyDeductible planCostShares_drugDeductible
     planCostShares_familyDrugDeductible planCostShares_outOfPocketLimit planCostShares_familyOutOfPocketLimit
     planCostShares_familyDeductiblePerPerson planCostShares_familyDrugDeductiblePerPerson
     planCostShares_familyOutOfPocketLimitPerPerson planHit`,
-  newestFields: `
+  fieldsSince15: `
     benefitCopies benefitCopies.copay benefitCopies.code benefitCopies.covered benefitCopies.coinsurance
     benefitCopies.per benefitCopies.deductibleApplies benefitCopies.freeVisits benefitCopies.copayVisits
     benefitCopies.maxCopayDays benefitCopies.maxCoinsurance benefitCopies.isExcludedFromOutOfPocketLimit

@@ -12,11 +12,11 @@ const markers = {
   /** 1.3.0: the join tokens of `joins/tokens.ts`. */
   tokens: { term: { joinTokens: tree.relation } },
   /** 1.4.0: the fields of `new-fields.ts`. The copied deductible serves as their marker, because every plan has one. */
-  newFields: { exists: { field: 'planCostShares_deductible' } },
+  fieldsSince14: { exists: { field: 'planCostShares_deductible' } },
   /**
    * 1.5.0: the fields of `joins/benefit-copies.ts` and `parts.ts`. A plan may have none of them, so a flag marks them.
    */
-  newestFields: { term: { hasNestedValues: true } },
+  fieldsSince15: { term: { hasNestedValues: true } },
   /**
    * 1.6.0: the `currentForms` of `entry-forms.ts`, and searchable fields of `own-amounts.ts`. Searches can do without
    * both.

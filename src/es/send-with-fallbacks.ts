@@ -98,5 +98,5 @@ function avoidJoins(
     return !Bun.deepEquals(rewritten, given) && has(group) ? rewritten : given;
   };
   const useTokens = (given: estypes.SearchRequest) => rewriteJoins(given, () => has('entryForms'));
-  return apply(apply(request, useTokens, 'tokens'), useCopies, 'newestFields');
+  return apply(apply(request, useTokens, 'tokens'), useCopies, 'fieldsSince15');
 }

@@ -134,7 +134,7 @@ test('a facet on benefits keeps its join until every plan has nested copies of i
   expect(await isJoined()).toBe(true);
   expect(await search()).toMatchObject({ isJoined: false });
   const bounds = { timeoutMs: 60_000, signal: new AbortController().signal };
-  const used = { newFields: new Set(['notes']), newestFields: new Set(['benefits.copay']) };
+  const used = { fieldsSince14: new Set(['notes']), fieldsSince15: new Set(['benefits.copay']) };
   await expect(new IndexRead(client, { org: undefined, bounds }).require(used)).rejects.toThrow(
     'lacks benefits.copay for',
   );

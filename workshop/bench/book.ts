@@ -6,7 +6,7 @@ import { federal, listTexasPlans, type StandardPlan } from './federal-market.ts'
 import { untilIdle } from './harness/cpu.ts';
 import { ownRoot, startApi } from './harness/processes.ts';
 import { mapPair, takeTurns, toMeasure } from './harness/turns.ts';
-import { makeFolder, runDev, runImport, timeDev, toTable, untilCopied } from './imports.ts';
+import { makeFolder, runDev, runImport, timeDev, toTable, waitForReplicas } from './imports.ts';
 import { openRedis, untilProjected } from './plans.ts';
 
 const clientCount = 1_000;
@@ -42,7 +42,7 @@ async function prepareBook(place: Place): Promise<string> {
     await runDev(place, ['publish', join(folder, 'site'), ...files]);
   }
   await untilProjected(openRedis(place));
-  await untilCopied(place);
+  await waitForReplicas(place);
   return folder;
 }
 

@@ -12,7 +12,7 @@ import { type CountyMarket, listAreas, untilRight } from './federal-quotes.ts';
 import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { quantile } from './harness/statistics.ts';
 import { compareRepeatedImport } from './import-against.ts';
-import { type Fact, makeFolder, runImport, startClock, toTable, untilCopied } from './imports.ts';
+import { type Measurement, makeFolder, runImport, startClock, toTable, waitForReplicas } from './imports.ts';
 import { createPlan, openRedis, searchableAfterMs, untilProjected } from './plans.ts';
 
 const progressEveryMs = 5_000;
@@ -28,7 +28,7 @@ export const countryBench: Bench = {
     const plans = listPlans();
     const files = await writeFederalFiles(await makeFolder(place), plans);
     const areas = listAreas(plans);
-    await untilCopied(place);
+    await waitForReplicas(place);
     const ending = new AbortController();
     place.started.defer(async () => ending.abort());
     const [first, neighbor] = await Promise.all([
@@ -67,11 +67,11 @@ async function importFirst(place: Place, files: readonly string[], areas: readon
     untilProjected(redis, ['pending']).then(() => since('searchable (aim: 300)')),
     untilProjected(redis, ['pending:history']).then(() => since('in the history')),
   ]);
-  await untilCopied(place);
+  await waitForReplicas(place);
   const copied = since('the index has its replica');
   const cpu = [untilStored, readCpu(cpuS)];
   for (const market of areas.flat()) await untilRight(api, market);
-  const facts: Fact[] = [
+  const facts: Measurement[] = [
     stored,
     ...quotes,
     ['  checked after indexing', areas.flat().length, 'counties'],
@@ -84,7 +84,7 @@ async function importFirst(place: Place, files: readonly string[], areas: readon
   return { facts, cpu };
 }
 
-async function measureSizes({ elasticsearchUrl }: Place, redis: Redis): Promise<Fact[]> {
+async function measureSizes({ elasticsearchUrl }: Place, redis: Redis): Promise<Measurement[]> {
   const redisBytes = Number(/^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1]);
   const response = await fetch(`${elasticsearchUrl}/planbase-plans/_stats/store`);
   // Elasticsearch's index statistics.
@@ -111,9 +111,9 @@ function startCpu({ processes }: Place): (importerS: number) => number[] {
 async function measureQuotes(
   api: Api,
   markets: readonly CountyMarket[],
-  since: (name: string) => Fact,
-): Promise<Fact[]> {
-  let first: Fact | undefined;
+  since: (name: string) => Measurement,
+): Promise<Measurement[]> {
+  let first: Measurement | undefined;
   let refusals = 0;
   const tookMs: number[] = [];
   for (const market of markets) {
@@ -142,7 +142,7 @@ async function askForProgress(place: Place, signal: AbortSignal): Promise<void> 
 }
 
 /** Writes and searches as another organization. Throws if a request fails, or a search lacks one of its plans. */
-async function useAsNeighbor(place: Place, signal: AbortSignal): Promise<Fact[]> {
+async function useAsNeighbor(place: Place, signal: AbortSignal): Promise<Measurement[]> {
   const org = 'neighbor.example';
   const api = { url: place.apiUrl, token: await place.fetchToken({ ...defaultTokenRequest, org }) };
   const writes: number[] = [];
@@ -165,7 +165,7 @@ async function useAsNeighbor(place: Place, signal: AbortSignal): Promise<Fact[]>
     if (JSON.parse(text).total?.value !== writes.length)
       throw new Error(`A search should find ${writes.length} plans: ${text.slice(0, 1_000)}`);
   }
-  const summarize = (name: string, values: readonly number[]): Fact[] => [
+  const summarize = (name: string, values: readonly number[]): Measurement[] => [
     [`another organization: ${name}, p50`, quantile(values, 0.5), 'ms'],
     ['  p90', quantile(values, 0.9), 'ms'],
     ['  slowest', quantile(values, 1), 'ms'],

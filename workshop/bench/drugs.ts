@@ -12,7 +12,7 @@ import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans } from './federal-market.ts';
 import { startLoad } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
-import { type Fact, makeFolder, runImport, startClock } from './imports.ts';
+import { type Measurement, makeFolder, runImport, startClock } from './imports.ts';
 import { openRedis, untilProjected } from './plans.ts';
 
 /** Their rows make 1 GB. */
@@ -63,7 +63,7 @@ export const drugsBench: Bench = {
     const since = startClock();
     // Made-up codes include none of the common drugs, so the lists would count as partial.
     const { cpuS, peakMiB } = await runImport(place, [lists, names, '--confirm-values']);
-    const facts: Fact[] = [
+    const facts: Measurement[] = [
       since(`import ${(Bun.file(lists).size / 1e9).toFixed(2)} GB (aim: 60)`),
       ['  CPU', cpuS, 's'],
       ['  peak memory (aim: 400)', peakMiB, 'MiB'],
@@ -77,7 +77,7 @@ export const drugsBench: Bench = {
   },
 };
 
-async function measureQuotes(place: Place): Promise<Fact[]> {
+async function measureQuotes(place: Place): Promise<Measurement[]> {
   const { apiUrl: url, token } = place;
   const { text } = await call({ url, token }, 'POST', '/v1/quotes', { body: withDrugs });
   const { items }: Quote = JSON.parse(text);
@@ -100,7 +100,7 @@ async function measureQuotes(place: Place): Promise<Fact[]> {
 }
 
 /** Counts the gzipped drug files that quotes read from a folder. */
-async function measureDownloads({ devEnv }: Place, site: string): Promise<Fact[]> {
+async function measureDownloads({ devEnv }: Place, site: string): Promise<Measurement[]> {
   const command = [join(import.meta.dir, '..', '..', 'dev'), 'publish', site];
   const { exited } = Bun.spawn(command, { env: devEnv, stdio: ['ignore', 'ignore', 'inherit'] });
   if ((await exited) !== 0) throw new Error('publish did not succeed');
@@ -126,7 +126,7 @@ async function measureDownloads({ devEnv }: Place, site: string): Promise<Fact[]
   ];
 }
 
-async function measureRedis(place: Place): Promise<Fact> {
+async function measureRedis(place: Place): Promise<Measurement> {
   const redis = openRedis(place);
   const readBytes = async () => Number(/used_memory:(\d+)/.exec(await redis.info('memory'))?.[1]);
   const before = await readBytes();

@@ -5,7 +5,7 @@ import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 import { measurePeakMiB } from './harness/memory.ts';
 import { pack } from './harness/zip.ts';
-import { type Fact, makeFolder, toTable, untilCopied } from './imports.ts';
+import { type Measurement, makeFolder, toTable, waitForReplicas } from './imports.ts';
 import { packLandscape } from './landscape-file.ts';
 
 /** Zip archives by their published names. */
@@ -21,15 +21,15 @@ export const fetchBench: Bench = {
     const plans = listPlans();
     const landscape = await packLandscape(plans);
     const archives = (await packTables(place, plans)).set(landscapeName, landscape);
-    await untilCopied(place);
+    await waitForReplicas(place);
     const onLandscape = await measureLandscape(place, plans, landscape);
     return toTable([...(await measureFetch(place, archives)), onLandscape]);
   },
 };
 
-async function measureFetch(place: Place, archives: Archives): Promise<Fact[]> {
+async function measureFetch(place: Place, archives: Archives): Promise<Measurement[]> {
   const { errors, cpuS, mostMiB } = await runFetch(place, archives, '--wait');
-  const reach = (name: string, line: RegExp): Fact => {
+  const reach = (name: string, line: RegExp): Measurement => {
     const found = errors.find(({ text }) => line.test(text));
     if (found === undefined) throw new Error(`fetch did not print ${line}`);
     return [name, found.afterS, 's'];
@@ -48,7 +48,7 @@ async function measureLandscape(
   place: Place,
   plans: readonly StandardPlan[],
   landscape: Blob,
-): Promise<Fact> {
+): Promise<Measurement> {
   const archives = await packTables(
     place,
     plans.filter(({ insurer }) => insurer.state.code === 'TX'),

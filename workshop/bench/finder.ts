@@ -11,7 +11,7 @@ import { serveGzipped } from './harness/hosts.ts';
 import { ownRoot, type Serving, startApi, startRole } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
 import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
-import { makeFolder, runDev, untilCopied } from './imports.ts';
+import { makeFolder, runDev, waitForReplicas } from './imports.ts';
 import { countFirstVisit, type FirstScreen, openResults, recordQuote, timeFirstVisit } from './phone.ts';
 import { openRedis, untilProjected } from './plans.ts';
 
@@ -97,7 +97,7 @@ async function importYears(place: Place, folder: string): Promise<string[][]> {
   const years = [before, await copyToNextYear(before)];
   for (const files of years) await runDev(place, ['import', ...files]);
   await untilProjected(openRedis(place));
-  await untilCopied(place);
+  await waitForReplicas(place);
   return years;
 }
 

@@ -5,14 +5,14 @@ import { writeFederalFiles } from './federal-files.ts';
 import { listTexasPlans } from './federal-market.ts';
 import { startApi } from './harness/processes.ts';
 import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
-import { makeFolder, measureImport, untilCopied } from './imports.ts';
+import { makeFolder, measureImport, waitForReplicas } from './imports.ts';
 import { openRedis } from './plans.ts';
 
 export async function compareRepeatedImport(place: Place, roots: Pair<string>): Promise<Findings> {
   const folder = await makeFolder(place);
   const files = await writeFederalFiles(folder, listTexasPlans());
   await measureImport(place, openRedis(place), files);
-  await untilCopied(place);
+  await waitForReplicas(place);
   const sides = await takeTurn(roots, async (root) => ({ root, url: (await startApi(place, root)).url }));
   const turns = await takeTurns(sides, place.turns, ({ root, url }) =>
     importAgain(place, [join(root, 'dev'), 'import', ...files, '--url', url, '--token', place.token], folder),

@@ -8,9 +8,9 @@ import { measurePeakMiB } from './harness/memory.ts';
 import { ownRoot } from './harness/processes.ts';
 import { untilProjected } from './plans.ts';
 
-export type Fact = readonly [name: string, value: number, unit: string];
+export type Measurement = readonly [name: string, value: number, unit: string];
 
-export const toTable = (facts: readonly Fact[]): string =>
+export const toTable = (facts: readonly Measurement[]): string =>
   table(facts.map(([name, value, unit]) => [name, value.toFixed(0).padStart(7), unit]));
 
 export async function makeFolder({ started }: LonePlace): Promise<string> {
@@ -20,7 +20,7 @@ export async function makeFolder({ started }: LonePlace): Promise<string> {
 }
 
 /** Returns a function that names the time since now. */
-export function startClock(): (name: string) => Fact {
+export function startClock(): (name: string) => Measurement {
   const beganMs = performance.now();
   return (name) => [name, (performance.now() - beganMs) / 1_000, 's'];
 }
@@ -44,7 +44,7 @@ export async function measureImport(
   place: Place,
   redis: Redis,
   files: readonly string[],
-): Promise<[stored: Fact, searchable: Fact, inHistory: Fact]> {
+): Promise<[stored: Measurement, searchable: Measurement, inHistory: Measurement]> {
   const since = startClock();
   await runImport(place, files);
   const stored = since('stored');
@@ -55,7 +55,7 @@ export async function measureImport(
 }
 
 /** Waits until the search index, which must have plans, is no longer being filled and has its replica. */
-export async function untilCopied({ elasticsearchUrl }: Place): Promise<void> {
+export async function waitForReplicas({ elasticsearchUrl }: Place): Promise<void> {
   const readMapping = async () => (await fetch(`${elasticsearchUrl}/planbase-plans/_mapping`)).text();
   while ((await readMapping()).includes('isFilling')) await Bun.sleep(500);
 }

@@ -11,7 +11,7 @@ import { measurePeakMiB } from './harness/memory.ts';
 import { ownRoot } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
 import { type Findings, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
-import { type Fact, makeFolder, toTable } from './imports.ts';
+import { type Measurement, makeFolder, toTable } from './imports.ts';
 import { packLandscape } from './landscape-file.ts';
 
 const rounds = 15;
@@ -109,7 +109,7 @@ async function checkQuotes(site: string, counties: readonly CountyMarket[]): Pro
 }
 
 /** The limits are those of free hosts. */
-function measureFolder(site: string): Fact[] {
+function measureFolder(site: string): Measurement[] {
   const sizes = readdirSync(site, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => statSync(join(parentPath, name)).size);
@@ -133,7 +133,7 @@ const toQuoteCommand = (site: string) => [
   '70000',
 ];
 
-async function measureCommand(place: LonePlace, site: string): Promise<Fact[]> {
+async function measureCommand(place: LonePlace, site: string): Promise<Measurement[]> {
   const runs = [];
   for (let round = 0; round < rounds; round++) runs.push(await run(place, toQuoteCommand(site)));
   return [
@@ -156,7 +156,7 @@ const countQuotes = `
   const { user, system } = process.cpuUsage(before);
   console.log(6000e6 / (user + system));`;
 
-async function measurePackage(place: LonePlace, site: string, out: string): Promise<Fact[]> {
+async function measurePackage(place: LonePlace, site: string, out: string): Promise<Measurement[]> {
   await run(place, [process.execPath, 'packages/planbase-quotes/build.ts', out]);
   await Bun.write(join(out, 'package.json'), '{ "type": "module" }');
   const households = JSON.stringify(Array.from({ length: rounds }, (_, round) => toHousehold(round)));

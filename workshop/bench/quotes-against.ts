@@ -9,7 +9,7 @@ import { measureCpuTurns } from './harness/compare.ts';
 import { untilIdle } from './harness/cpu.ts';
 import { type Serving, startApi } from './harness/processes.ts';
 import { type Findings, type Measure, mapPair, type Pair, takeTurn, toMeasure } from './harness/turns.ts';
-import { makeFolder, measureImport, untilCopied } from './imports.ts';
+import { makeFolder, measureImport, waitForReplicas } from './imports.ts';
 import { openRedis } from './plans.ts';
 
 /** Each insurer sells in five consecutive rating areas, so counties of areas that far apart share no plan. */
@@ -23,7 +23,7 @@ type Answers = Map<string, Pair<unknown>>;
 export async function compareQuotes(place: Place, roots: Pair<string>): Promise<Findings> {
   const plans = listTexasPlans();
   await measureImport(place, openRedis(place), await writeFederalFiles(await makeFolder(place), plans));
-  await untilCopied(place);
+  await waitForReplicas(place);
   const areas = listAreas(plans).map((markets) => markets.map(({ county }) => county));
   const answers: Answers = new Map();
   // This comes first, so that neither side's cold quotes meet cold engines.

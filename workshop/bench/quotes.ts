@@ -12,7 +12,7 @@ import { family, toListKind, toQuoteKind } from './federal-quotes.ts';
 import type { RequestKind } from './harness/load.ts';
 import { startLoad } from './harness/processes.ts';
 import { quantile } from './harness/statistics.ts';
-import { makeFolder, measureImport, toTable, untilCopied } from './imports.ts';
+import { makeFolder, measureImport, toTable, waitForReplicas } from './imports.ts';
 import { openRedis } from './plans.ts';
 import { measurePositions } from './position.ts';
 import { compareQuotes } from './quotes-against.ts';
@@ -37,7 +37,7 @@ export const quotesBench: Bench = {
     const plans = listPlans();
     const files = await writeFederalFiles(await makeFolder(place), plans);
     const imported = await measureImport(place, openRedis(place), files);
-    await untilCopied(place);
+    await waitForReplicas(place);
     const api = { url: place.apiUrl, token: place.token };
     const census = await measureCensus(api);
     const first = await quoteEach(api, listCounties(plans));

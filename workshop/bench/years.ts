@@ -14,7 +14,7 @@ import { untilIdle } from './harness/cpu.ts';
 import { ownRoot, startApi, startRole } from './harness/processes.ts';
 import { thinIndex } from './harness/thin-index.ts';
 import { mapPair, takeTurn, toMeasure } from './harness/turns.ts';
-import { type Fact, makeFolder, runImport, toTable } from './imports.ts';
+import { type Measurement, makeFolder, runImport, toTable } from './imports.ts';
 import { openRedis, untilProjected } from './plans.ts';
 
 const mib = 1_048_576;
@@ -46,7 +46,7 @@ export const yearsBench: Bench = {
 };
 
 /** Returns the memory of Redis after each year. */
-async function importYears(place: Place, plans: readonly StandardPlan[]): Promise<Fact[]> {
+async function importYears(place: Place, plans: readonly StandardPlan[]): Promise<Measurement[]> {
   await startConsumers(place);
   // Equal rates would be in memory only once. Rates repeat after 300 plans, so these are the furthest from them.
   const repriced = plans.map((plan) => ({ ...plan, number: plan.number + 150 }));
@@ -55,7 +55,7 @@ async function importYears(place: Place, plans: readonly StandardPlan[]): Promis
     await copyToNextYear(await writeFederalFiles(await makeFolder(place), repriced)),
   ];
   const redis = openRedis(place);
-  const facts: Fact[] = [];
+  const facts: Measurement[] = [];
   for (const [index, files] of years.entries()) {
     await runImport(place, files);
     await untilProjected(redis);
@@ -72,7 +72,7 @@ async function startConsumers(place: Place): Promise<void> {
   for (const role of ['search-consumer', 'history-consumer']) await startRole({ ...place, env }, role);
 }
 
-async function measureRedis(redis: Redis, name: string): Promise<Fact[]> {
+async function measureRedis(redis: Redis, name: string): Promise<Measurement[]> {
   const info = await redis.info('memory');
   const readMiB = (field: string) => Number(new RegExp(`^${field}:(\\d+)`, 'm').exec(info)?.[1]) / mib;
   return [
@@ -101,7 +101,7 @@ async function measureApi(place: Place, plans: readonly StandardPlan[], root = o
     await read(api, toPlanPath(toObjectId('example.com', id, federal.planYear)));
   const second = await renewEverywhere();
   const [markets, resident, peak] = [second('bytes') / mib, residentMiB(pid), peakMiB(pid)];
-  const facts: Fact[] = [
+  const facts: Measurement[] = [
     [`markets after two renewals in each of ${counties.length} counties`, markets, 'MiB'],
     ['  MARKET_BYTES', second('limit_bytes') / mib, 'MiB'],
     ['  evictions', second('evictions_total'), ''],

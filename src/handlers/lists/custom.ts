@@ -30,7 +30,7 @@ export async function compileCustom(
 }> {
   const findsWords = customWords === 'true' && q !== undefined;
   if (custom === undefined && customSort === undefined && !findsWords) return {};
-  await index.require({ newestFields: new Set(['custom']) });
+  await index.require({ fieldsSince15: new Set(['custom']) });
   const forms = await index.chooseForms();
   const order = customSort === undefined ? undefined : readOrder(customSort, forms);
   const filter = {

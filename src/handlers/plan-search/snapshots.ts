@@ -72,7 +72,7 @@ export async function withNewSnapshot(
   const cursor = await readIndex(context, scope, async (index) => {
     // Check the indexed fields now. Later searches may name any field, and by then the live index no longer shows which
     // fields the snapshot has.
-    await index.require({ newestFields: new Set(['the fields of a snapshot']) });
+    await index.require({ fieldsSince15: new Set(['the fields of a snapshot']) });
     const hasEntryForms = (await index.chooseForms()) === currentForms;
     const opened = await openFirstPage(context, principal, keepAliveMs + turnMs);
     index.onDiscard = () => void closePages(context, opened);

@@ -25,7 +25,7 @@ export function compileSortOfHits(
       );
       return clause;
     }
-    compilation.newestFields.add(name);
+    compilation.fieldsSince15.add(name);
     return { [copy.field]: Object.assign({ nested: copy.nested }, clause[name]) };
   });
 }

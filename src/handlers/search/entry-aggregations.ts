@@ -55,7 +55,7 @@ export function enterEntries(
   const scale = scales[readAggregation(given).kind as KindWithField];
   compilation.entries.push({ at, relation, entry, scale });
   if (!readsEntries(given)) return undefined;
-  compilation.newestFields.add(written);
+  compilation.fieldsSince15.add(written);
   const countsMissing = given.terms?.missing !== undefined;
   if (countsMissing && relation !== tree.relation)
     compilation.fault(

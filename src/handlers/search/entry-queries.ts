@@ -67,7 +67,7 @@ export function compileEntryLeaf(
     const byText =
       compilation.isPlanSearch && leaf.ignoresCase ? { bool: { must: [compiled], filter } } : compiled;
     if (comparison === undefined) return byText;
-    compilation.newestFields.add(written);
+    compilation.fieldsSince15.add(written);
     const byValue = inEntries(entry, comparison.query);
     const isOneNumber = kind !== 'terms' && comparison.scale === 'number';
     return isOneNumber ? byValue : { constant_score: { filter: anyOf([byValue, byText]), ...leaf.boost } };
@@ -79,7 +79,7 @@ export function compileEntryLeaf(
     compilation.fault(member(member(place.at, kind), written), detail);
     return { match_none: {} };
   }
-  compilation.newestFields.add(written);
+  compilation.fieldsSince15.add(written);
   const surprises = isWholeMap ? [] : listSurprises(kind, leaf, comparison);
   compilation.entries.push({ ...place, entry, scale: comparison.scale, surprises });
   return isInEntry ? comparison.query : inEntries(entry, comparison.query);

@@ -36,7 +36,7 @@ export function moveToPath(
   const target = findTarget(given, place.relation);
   const entries = enterEntries(compilation, given, { ...place, ...target });
   const field = entries?.field ?? target?.field ?? findPath(written)?.field;
-  if (field !== undefined && field === findOwnAmount(written)) compilation.newFields.add(written);
+  if (field !== undefined && field === findOwnAmount(written)) compilation.fieldsSince14.add(written);
   const steps = [
     ...(place.isInEntries ? [{ reverse_nested: {} }] : []),
     ...(target === undefined ? [] : listHiddenSteps(compilation, target, place)),

@@ -10,7 +10,7 @@ function compile(request) {
     search,
     faults: compilation.faults,
     advice: compilation.advice,
-    newFields: [...compilation.newFields],
+    fieldsSince14: [...compilation.fieldsSince14],
   };
 }
 
@@ -255,6 +255,6 @@ test.each([
   [['benefits.per'], { query: term('benefits.per', 'day') }],
   [['benefits.freeVisits'], { aggs: average('benefits.freeVisits') }],
   [['notes'], { query: nested('benefits', cheap, { inner_hits: { _source: { includes: ['notes'] } } }) }],
-])('a rebuilt index is needed for %j in %j', (newFields, request) => {
-  expect(compile(request).newFields).toEqual(newFields);
+])('a rebuilt index is needed for %j in %j', (fieldsSince14, request) => {
+  expect(compile(request).fieldsSince14).toEqual(fieldsSince14);
 });

@@ -5,7 +5,7 @@ import { currentForms, type EntryForms } from '../../es/entry-forms.ts';
 import { fromKey } from '../../es/entry-keys.ts';
 import { tree } from '../../es/generated/tree.ts';
 import { copiedRelation } from '../../es/joins/benefit-copies.ts';
-import { newFields } from '../../es/new-fields.ts';
+import { fieldsSince14 } from '../../es/new-fields.ts';
 import { findOwnAmount, ownAmountsMapping } from '../../es/own-amounts.ts';
 import type { Fetch } from '../../es/search-documents.ts';
 import type { FieldValue } from '../../plan/document/tree.ts';
@@ -96,7 +96,7 @@ function checkCriterion(
     compilation.fault(at, 'can have a filter only to sort plans by a benefit; remove it');
   const path = findPath(name);
   if (path?.entry !== undefined) {
-    compilation.newestFields.add(name);
+    compilation.fieldsSince15.add(name);
     compilation.entries.push({ at, relation: relation ?? tree.relation, entry: path.entry });
   }
   if (path?.relation === undefined) return;
@@ -107,7 +107,7 @@ function checkCriterion(
       : 'To sort plans by a service, use POST /v1/elastic/plans/_search, or GET /v1/plans with service and sort=serviceCopay. ' +
         `Or search {"term":{"relation":"${path.relation}"}} without paths, and sort by ${path.field}`;
     compilation.fault(at, `is not a field of these hits, or an amount of a plan's own. ${remedy}`);
-  } else if (field === findOwnAmount(name)) compilation.newFields.add(name);
+  } else if (field === findOwnAmount(name)) compilation.fieldsSince14.add(name);
 }
 
 /** Returns a value as Elasticsearch sorts it, for `search_after`. Only custom fields and attributes need converting. */
@@ -197,7 +197,7 @@ export function compileHighlight({
 }
 
 /** The default fields of a hit. Fields indexed since 1.4.0 are left out, because older clients do not expect them. */
-const usualFields = sourceFields.filter((field) => !newFields.includes(field));
+const usualFields = sourceFields.filter((field) => !fieldsSince14.includes(field));
 
 /**
  * The fields to exclude from `_source`. Each name in the list costs Elasticsearch time, so the few copies of the plan's
