@@ -9,6 +9,7 @@ export const fallbacks = [
   'no-typos',
   'whole-last-word',
   'phrases-as-words',
+  'one-custom-field',
   'shorter-text',
   'no-request-cache',
   'whole-documents',

@@ -300,3 +300,10 @@ test('advice points to what the client wrote', () => {
   const { advice } = compile(facet({ filter: { term: { 'state.keyword': 'Texas' } } }));
   expect(advice).toEqual([expect.stringContaining(`${facetAt}/filter/term matches nothing`)]);
 });
+
+test('cross_fields filters with too many words for custom.* get a warning instead of a refusal', () => {
+  const query = Array.from({ length: 25 }, (_, number) => `w${number}`).join(' ');
+  const multi_match = { query, fields: ['benefits.custom.*'], type: 'cross_fields', operator: 'and' };
+  const { warnings } = compile({ query: { bool: { filter: Array(5).fill({ multi_match }) } } });
+  expect(warnings).toEqual([expect.stringContaining('within one custom field')]);
+});

@@ -1,7 +1,7 @@
 /**
  * A search box sends whatever is typed, and a refusal would replace a page of results with an error. So a search whose
  * text exceeds a limit is translated again in a simpler form, with a warning. Filters can lose their typo tolerance,
- * but are never simplified otherwise.
+ * or be limited to one custom field at a time, but are never simplified otherwise.
  */
 import { hasCode, type OwnCode } from '../../lib/fault-code.ts';
 import type { Fallback } from '../../metrics/fallbacks.ts';
@@ -34,6 +34,11 @@ export const withoutPhrases = [80, 40, 20, 0].map((length) => ({
   warning: `In notes, exclusions, and custom fields, phrases of ${length + 1} or more characters were matched as required words`,
   length,
 }));
+export const inOneCustomField: Simplification = {
+  code: 'long-text',
+  fallback: 'one-custom-field',
+  warning: 'The words were matched within one custom field instead of across several',
+};
 export const shortenings = [160, 80, 40, 20].map((length) => ({
   code: 'long-text' as const,
   fallback: 'shorter-text' as const,
@@ -42,7 +47,7 @@ export const shortenings = [160, 80, 40, 20].map((length) => ({
 }));
 
 /** Simplifications with the same fault code are tried in this order. */
-const all = [withoutTypos, withoutBeginnings, ...withoutPhrases, ...shortenings];
+const all = [withoutTypos, withoutBeginnings, ...withoutPhrases, inOneCustomField, ...shortenings];
 
 /** The simplifications that apply to a search, each with the fault that has caused it. */
 export type Simplified = ReadonlyMap<Simplification, string>;

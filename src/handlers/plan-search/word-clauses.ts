@@ -23,7 +23,7 @@ import { ignored } from './ignored-options.ts';
 import { readMinimum } from './minimum-matches.ts';
 import { readChoice, readOptions } from './options.ts';
 import type { Place, TranslateClause } from './place.ts';
-import { shorten, shortenings, withoutTypos } from './simplifications.ts';
+import { inOneCustomField, shorten, shortenings, withoutTypos } from './simplifications.ts';
 import { listItems, type Translation } from './translation.ts';
 
 const maxFields = 10;
@@ -251,7 +251,9 @@ function searchAcross(
   const others = fields.filter((field) => field.comparedAs !== 'words' || (isTimestamp && isWholeMap(field)));
   const singleWords = splitWords(words);
   const needsSeveral = words.operator === 'and' || countsWords(words);
-  const hasSeveralTexts = texts.length > 1 || (texts.some(isWholeMap) && singleWords.length > 1);
+  const hasSeveralTexts =
+    texts.length > 1 ||
+    (texts.some(isWholeMap) && singleWords.length > 1 && !words.translation.simplifies(inOneCustomField));
   // With optional words, one clause for each field finds the same plans, and keeps a long text within the limits.
   const splits = hasSeveralTexts && (needsSeveral || singleWords.length * texts.length <= maxScoringClauses);
   if (!splits) return bestOf(searchEach(words, fields, matchWords, place), tieBreaker);
