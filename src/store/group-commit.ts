@@ -64,6 +64,8 @@ export class GroupCommit {
   #isLargeInFlight = false;
   /** The durations of the last two answered calls. */
   #roundTripsMs: readonly [number, number] = [0, 0];
+  /** When the later of those calls was answered, by `performance.now()`. */
+  #measuredMs = 0;
 
   constructor(store: { readonly redis: Redis; readonly names: Names }) {
     this.#store = store;
@@ -164,6 +166,13 @@ export class GroupCommit {
     return inTime;
   }
 
+  /** Ignores a call that overlaps the last measured one, because one stall would otherwise count twice. */
+  #recordRoundTrip(sentMs: number): void {
+    if (sentMs < this.#measuredMs) return;
+    this.#measuredMs = performance.now();
+    this.#roundTripsMs = [this.#roundTripsMs[1], this.#measuredMs - sentMs];
+  }
+
   async #execute(commits: Call, onAnswer: () => void): Promise<void> {
     const texts: string[] = [];
     for (const { args } of commits) texts.push(...args);
@@ -171,7 +180,7 @@ export class GroupCommit {
     const sentMs = performance.now();
     try {
       const answer = await failpoint('commit', () => call(this.#store, name, ...texts));
-      this.#roundTripsMs = [this.#roundTripsMs[1], performance.now() - sentMs];
+      this.#recordRoundTrip(sentMs);
       // The Lua function returns a list with an answer for each commit.
       const answers = JSON.parse(String(answer)) as unknown[];
       onAnswer();

@@ -20,8 +20,8 @@ const senders = {
   },
 };
 
-/** Makes the next call on the store's connection take at least half a second. */
-const delayNextCall = () => void store.redis.blpop('{planbase}:nothing', 0.5);
+/** Makes the next call on the store's connection take at least this long. */
+const delayNextCall = (seconds = 0.5) => void store.redis.blpop('{planbase}:nothing', seconds);
 
 test.each(Object.entries(senders))('a %s whose deadline passes in the queue is not sent', async (_, send) => {
   await create('loads the functions');
@@ -59,4 +59,15 @@ test('the outcome stays unknown if a commit is too late after an attempt without
   };
   await expect(sendUntilAnswered(store, attempts)).rejects.toMatchObject({ code: 'outcome-unknown' });
   expect(errors).toEqual([]);
+});
+
+test('one stall that delays several calls does not refuse the commits behind them', async () => {
+  const send = senders['small commit'];
+  await send('before the stall', 60_000);
+  delayNextCall(3);
+  const inTwoCalls = Array.from({ length: 17 }, (_, number) => send(`p${number}`, 60_000));
+  await new Promise(setImmediate);
+  await new Promise(setImmediate);
+  const [behind] = await Promise.all([send('behind', 5_900), ...inTwoCalls]);
+  expect(behind).toMatchObject({ outcome: 'committed' });
 });
