@@ -171,6 +171,9 @@ export class BatchLoop {
       await delay(Math.max(Math.min(this.#resumesMs, refreshDueMs) - nowMs, 0), this.#signal);
       return [];
     }
+    // The broker may have taken back all the changes that were failing.
+    if (this.#retries.isEmpty && this.#unacknowledged.length === 0 && this.#buffer.isEmpty)
+      this.#tryingSinceMs = undefined;
     const { plans } = this.#budget.limits;
     // Alternate, so that neither retries nor new changes starve.
     this.#retriedLast = nowMs >= this.#retries.dueMs && !(this.#retriedLast && !this.#buffer.isEmpty);
@@ -241,7 +244,6 @@ export class BatchLoop {
 
   /** Forwards rejected changes without waiting: the broker may accept no messages, which must not block the lane. */
   #forward(group: DeliveryGroup, reason: string): void {
-    this.#tryingSinceMs = undefined;
     for (const delivery of group.deliveries) {
       const forwarded = delivery.reject(reason);
       this.#forwarding.add(forwarded);

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { limitElasticsearch } from '../../workshop/bench/harness/limited-elasticsearch.ts';
 import { atEnd } from '../support/at-end.ts';
-import { failPlan, failRefreshes, limitBulks } from '../support/elasticsearch-proxy.ts';
+import { failPlan, failRefreshes, limitBulks, refuseThenDelay } from '../support/elasticsearch-proxy.ts';
 import { newPlan, startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { elasticsearch, until } from '../support/planbase.ts';
 
@@ -80,4 +80,14 @@ test('the history shrinks its bulks below the limit of a proxy, and grows them a
   expect(proxy.failed()).toBeGreaterThan(0);
   const sizes = history.log().flatMap(({ entries }) => entries?.length ?? []);
   expect(sizes).not.toEqual(sizes.toSorted((a, b) => b - a));
+}, 300_000);
+
+test('the history grows small bulks again although every request is slow', async () => {
+  await roles['history-consumer'].stop();
+  await planbase.createNew(16);
+  const { url } = refuseThenDelay(3, 600);
+  const history = await planbase.replace('history-consumer', { ELASTICSEARCH_URLS: url, LEASE_MS: '1000' });
+  await planbase.untilAtRest();
+  const sizes = history.log().flatMap(({ entries }) => entries?.length ?? []);
+  expect(sizes.slice(0, 3)).toEqual([2, 3, 4]);
 }, 300_000);

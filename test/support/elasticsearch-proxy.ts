@@ -50,6 +50,19 @@ export function delayWrites(delayMs: number): FailingProxy {
   return startProxy(() => Bun.sleep(delayMs).then(() => undefined), /\/_(bulk|refresh)$/);
 }
 
+/** Answers the first bulks with 429, and delays all later ones. */
+export function refuseThenDelay(refusals: number, delayMs: number): FailingProxy {
+  let bulks = 0;
+  return startProxy(async () =>
+    ++bulks <= refusals ? respond(429, { error: 'too much' }) : Bun.sleep(delayMs).then(() => undefined),
+  );
+}
+
+/** Answers all flushes with 500. */
+export function failFlushes(): FailingProxy {
+  return startProxy(async () => respond(500, { error: 'not now' }, true), /\/_flush$/);
+}
+
 /** Fails all refreshes, including those that are part of a bulk. */
 export function failRefreshes(): FailingProxy {
   return startProxy(async (body, forward) => {

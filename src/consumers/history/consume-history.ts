@@ -90,6 +90,8 @@ async function storeAndAdapt(
     if (error instanceof BulkOverloadError) budget.shrink(used);
     throw error;
   }
-  // After a slow bulk, a larger one could outlast its claim or time out, and would then be sent twice.
-  if (performance.now() - startedMs < deps.leaseMs / 2) budget.grow(used);
+  // After a slow bulk, a larger one could outlast its claim or time out, and would then be sent twice. But if even a
+  // small bulk is slow, the cause is probably a delay of every request, which only larger bulks make up for.
+  const isSmall = used.plans < deps.batchPlans / 4 && bytes < pageBytes / 4;
+  if (isSmall || performance.now() - startedMs < deps.leaseMs / 2) budget.grow(used);
 }
