@@ -6,6 +6,7 @@ import { requestRepairs } from '../../store/indexing/repair.ts';
 import { compareBuckets } from '../audit/compare-buckets.ts';
 import { repairDifferences } from '../audit/repair-differences.ts';
 import { findExternalWrites, type IndexDeps } from './external-writes.ts';
+import { flushIfDue } from './flush.ts';
 import { type Holder, runUnderLease } from './lease.ts';
 import { repairOutdatedPlans } from './outdated-plans.ts';
 
@@ -15,7 +16,7 @@ import { repairOutdatedPlans } from './outdated-plans.ts';
  *
  * 1. Find plans that an earlier version has indexed (`outdated-plans.ts`). This part also runs as soon as the process
  *    may write, because another version's rebuild may just have been abandoned.
- * 2. Find external writes since the last check (`external-writes.ts`).
+ * 2. Find external writes since the last check (`external-writes.ts`). After any writes, flush the index (`flush.ts`).
  * 3. Compare counts and checksums of all documents with Redis, by bucket (`src/maintenance/audit/compare-buckets.ts`). The audit
  *    then finds the plans that differ, in buckets that differ or were changing in two consecutive checks.
  *
@@ -73,7 +74,8 @@ async function compareIndex(
   signal: AbortSignal,
 ): Promise<void> {
   const { store, logger } = deps;
-  const { plans: affected, ...external } = await findExternalWrites(deps, index, signal);
+  const { plans: affected, isNew, ...external } = await findExternalWrites(deps, index, signal);
+  if (isNew) await failpoint('antiEntropy.flush', () => flushIfDue(deps, index));
   const sums = await compareBuckets(deps, index);
   const compared = sums?.live === index ? sums : undefined;
   const found = {

@@ -32,6 +32,8 @@ interface ExternalWrites {
   readonly repairs: number;
   /** Number of writes that have not been checked yet. */
   readonly behind: number;
+  /** Whether anybody has written to the index since the last check. */
+  readonly isNew: boolean;
 }
 
 /**
@@ -74,7 +76,7 @@ export async function findExternalWrites(
     }
     behind += Math.max(sequence - after, 0);
   }
-  return { documents, plans, repairs, behind };
+  return { documents, plans, repairs, behind, isNew };
 }
 
 /**
