@@ -24,7 +24,8 @@ interface Followed {
 
 /**
  * Finds each saved column in the sheet. A column with a repeated title is saved by its letter, but matched by its
- * occurrence: the second `PCP` stays the second `PCP`, wherever it has moved.
+ * occurrence: the second `PCP` stays the second `PCP`, wherever it has moved. If the number of columns with that title
+ * has changed, their order proves nothing, so both the letter and the title must match.
  */
 export function followColumns(saved: SavedCorrections, { columns }: CatalogSheet): Followed {
   const titles = saved.headers.map(toPlain);
@@ -32,14 +33,16 @@ export function followColumns(saved: SavedCorrections, { columns }: CatalogSheet
   const byTitle = groupBy(columns, ({ title }) => toPlain(title));
   const byHeader = new Map(columns.map((column) => [toPlain(column.header), column]));
   const findColumn = (header: string) => {
-    const at = positions.get(header);
-    if (at === undefined) return byHeader.get(header);
+    const at = positions.get(header) ?? titles.indexOf(header);
+    const column = byHeader.get(header);
+    if (at < 0) return column;
     const former = [...titles.keys()].filter((each) => titles[each] === titles[at]);
     const present = byTitle.get(titles[at] ?? '') ?? [];
-    // If an untitled column has come or gone, only the letter says which is which.
-    if (titles[at] === '' && former.length !== present.length)
-      return present.find((column) => column === byHeader.get(header));
-    return present[former.indexOf(at)];
+    if (former.length === present.length) return present[former.indexOf(at)];
+    if (column === undefined || !present.includes(column)) return undefined;
+    // If the first `PCP` has the letter of the saved second one, it could be either.
+    const savedAt = positions.get(toLetterHeader(column.at)) ?? at;
+    return savedAt !== at && former.includes(savedAt) ? undefined : column;
   };
   const headers = new Map([[defaultHeader, defaultHeader]]);
   const gone: GoneColumn[] = [];
@@ -74,5 +77,7 @@ function locateLetters({ headers, corrections }: SavedCorrections): Map<string, 
   if (letters.length === unnamed.length)
     return new Map(letters.map((header, index) => [header, unnamed[index]]));
   // A file that was written by hand may correct only some columns.
-  return new Map(unnamed.map((at) => [toPlain(`column ${toLetters(at)}`), at]));
+  return new Map(unnamed.map((at) => [toLetterHeader(at), at]));
 }
+
+const toLetterHeader = (at: number): string => toPlain(`column ${toLetters(at)}`);
