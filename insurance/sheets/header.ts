@@ -110,5 +110,5 @@ export async function findNotation(
       }
     }
   }
-  return finder.find();
+  return finder.findDespiteTypos();
 }

@@ -19,17 +19,19 @@ export class NotationFinder {
   /** The first number like `412,3456`, which by itself may be a typo. */
   #unrounded: string | undefined;
   #hasUnroundedCommas = false;
-  /** The distinct numbers with a decimal comma (`15,00`). Numbers with a thousands comma (`$2,500`) contradict them. */
-  readonly #withDecimalComma = new Set<string>();
-  readonly #withThousandsComma = new Set<string>();
+  /** How many dollar amounts have a decimal comma (`$15,00`), and how many have a thousands comma (`$2,500`). */
+  readonly #dollarCommas = { decimal: 0, thousands: 0 };
+  /** Whether a number without a leading `$` has a decimal comma, as `12,5%` does. */
+  #hasOtherDecimalComma = false;
   #hasThousandsPoint = false;
 
   /**
    * Records the notation of an unambiguous text, such as `30,50` or `15/4/2026`.
    *
    * @param delimiter the delimiter of the CSV file that the text is from
+   * @param cellCount how many cells have this text
    */
-  add(text: string, delimiter?: string): void {
+  add(text: string, delimiter?: string, cellCount = 1): void {
     const [day, one, other] = /^(\d{1,4})[./-](\d{1,2})[./-]\d{1,4}\b/.exec(text) ?? [];
     if (day !== undefined) {
       if (/^\d\d?[/-]/.test(day) && Number(one) > 12) this.#orders.add('day first');
@@ -44,25 +46,25 @@ export class NotationFinder {
       if (isRepeated) this.#decimals.add(last === ',' ? '.' : ',');
       else if (signs === ',' && hasMisplacedComma(number)) this.#addUnrounded(number, text, delimiter);
       else if (signs.length > 1 || !isEither(number)) this.#decimals.add(last);
-      this.#countSeparator(number, text, delimiter);
+      this.#countSeparator(number, text, cellCount);
     }
   }
 
-  #countSeparator(number: string, text: string, delimiter: string | undefined): void {
-    if (/^\d+,\d\d?$/.test(number)) this.#withDecimalComma.add(number);
-    else if (/^[1-9]\d{0,2}\.\d{3}(?:[.,]|$)/.test(number)) this.#hasThousandsPoint = true;
-    else if (isEither(number)) {
-      // A bare `412,345` may be a rate that was not rounded.
-      const isWholeDollars = text.includes('$') || (delimiter !== ';' && number.endsWith('00'));
-      if (isWholeDollars) this.#withThousandsComma.add(number);
-    }
+  #countSeparator(number: string, text: string, cellCount: number): void {
+    const isDollars = text.includes(`$${number}`) || text.includes(`$ ${number}`);
+    if (/^\d+,\d\d?$/.test(number)) {
+      if (isDollars) this.#dollarCommas.decimal += cellCount;
+      else this.#hasOtherDecimalComma = true;
+    } else if (/^[1-9]\d{0,2}\.\d{3}(?:[.,]|$)/.test(number)) this.#hasThousandsPoint = true;
+    else if (isDollars && isEither(number)) this.#dollarCommas.thousands += cellCount;
   }
 
   /** Whether the decimal commas are typos, which must not decide how the file's other amounts are read. */
   #areDecimalCommasTypos(): boolean {
-    if (this.#hasUnroundedCommas || (this.#hasThousandsPoint && !this.#decimals.has('.'))) return false;
-    const { size } = this.#withDecimalComma;
-    return size > 0 && size <= this.#withThousandsComma.size;
+    if (this.#hasUnroundedCommas || this.#hasOtherDecimalComma) return false;
+    if (this.#hasThousandsPoint && !this.#decimals.has('.')) return false;
+    const { decimal, thousands } = this.#dollarCommas;
+    return decimal > 0 && decimal <= thousands;
   }
 
   /**
@@ -84,7 +86,14 @@ export class NotationFinder {
     return {
       thousands: isMixed !== undefined ? undefined : decimal === ',' ? '.' : ',',
       order: otherOrder === undefined ? order : undefined,
-      ...(this.#areDecimalCommasTypos() && { thousands: ',', refusesDecimalCommas: true }),
     };
+  }
+
+  /** Like `find`, but takes `$15,00` for a typo if at least as many amounts are written like `$2,500`. */
+  findDespiteTypos(): Notation {
+    const notation = this.find();
+    return this.#areDecimalCommasTypos()
+      ? { ...notation, thousands: ',', refusesDecimalCommas: true }
+      : notation;
   }
 }

@@ -145,9 +145,9 @@ export function inferNotation(
 ): Notation {
   const finder = new NotationFinder();
   for (const { values } of columns) {
-    for (const [text, { cell }] of values)
+    for (const [text, { cell, count: cellCount }] of values)
       if (typeof cell === 'string' && text.length <= maxMeasuredLength && isEvidence(text))
-        finder.add(text, table.delimiter);
+        finder.add(text, table.delimiter, cellCount);
   }
-  return finder.find();
+  return finder.findDespiteTypos();
 }

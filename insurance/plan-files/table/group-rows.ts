@@ -184,7 +184,7 @@ class Grouping {
       this.#sizes[other[1]] = (this.#sizes[other[1]] ?? 0) + (this.#sizes[bare] ?? 0);
     }
     const toPlan = (plan: number | undefined) => (plan === undefined ? undefined : (same.get(plan) ?? plan));
-    return { left: this.#sizes, toPlan, notation: this.#notation.find() };
+    return { left: this.#sizes, toPlan, notation: this.#notation.findDespiteTypos() };
   }
 }
 

@@ -40,7 +40,7 @@ const cases: readonly Case[] = [
   { kind: 'amount', cell: '1.500', says: 'may be 1500 or 1.5' },
   { kind: 'amount', cell: '$2,0000', says: 'has a misplaced comma' },
   { kind: 'amount', cell: '$15,00', beside: ['$2,500', '$3,000'], says: 'has a misplaced comma' },
-  { kind: 'amount', cell: '15,00', beside: ['2,500', '10.50'], says: 'has a misplaced comma' },
+  { kind: 'amount', cell: '$15,00', beside: ['$2,500', '10.50'], says: 'has a misplaced comma' },
   {
     kind: 'amount',
     cell: '$2,500',
@@ -214,6 +214,22 @@ for (const each of cases) {
       });
   });
 }
+
+test.each(['catalog', 'table'])(
+  'in a %s, three equal amounts outweigh two mistyped commas',
+  async (reader) => {
+    const cells = ['$15,00', '$25,00', '$2,500', '$2,500', '$2,500'];
+    const { plans, said } = await importCells(reader, 'familyDeductible', cells);
+    expect(plans.map((plan) => kinds.amount.field.read(plan))).toEqual([
+      undefined,
+      undefined,
+      2500,
+      2500,
+      2500,
+    ]);
+    expect(said).toEqual(Array(2).fill(expect.stringContaining('has a misplaced comma')));
+  },
+);
 
 const ownRow = { 'Plan Code': 'A1', Year: '2027', 'Plan Type': 'PPO', Deductible: '$500' };
 
