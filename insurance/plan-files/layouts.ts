@@ -2,7 +2,7 @@ import { fromWindows1252, type NamedFile, nameOf } from '../../src/client/files/
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { nameTable } from '../sheets/row.ts';
 import { explainQuotedLines } from '../sheets/stray-quotes.ts';
-import { listWarnings, openTablesWithLists, type Table } from '../sheets/table.ts';
+import { listWarnings, openPlanTables, type Table } from '../sheets/table.ts';
 import { findKnownHeaderRow, hasFaultyHeader, mayBeCatalogs, OtherLayoutError } from './catalog/detect.ts';
 import { openCatalog } from './catalog/open-catalog.ts';
 import type { CatalogReview, ColumnChoices } from './catalog/review-types.ts';
@@ -84,7 +84,7 @@ async function openUnicode(
 ): Promise<PlanFiles | undefined> {
   const opened: OpenedFile[] = [];
   for (const file of files) {
-    const tables = (await findZippedJson(file)) ? undefined : await openTablesWithLists(file);
+    const tables = (await findZippedJson(file)) ? undefined : await openPlanTables(file);
     if (tables === undefined && files.length === 1) return undefined;
     if (tables === undefined)
       throw new ExplainedError(`${nameOf(file)} is not a table. Import it by itself.`);

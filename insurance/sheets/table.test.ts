@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { strToU8, zipSync } from 'fflate';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { openTables, openTablesWithLists } from './table.ts';
+import { openPlanTables, openTables } from './table.ts';
 
 const pack = (files: Record<string, string>, level: 0 | 6 = 6) =>
   zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])), { level });
@@ -65,7 +65,7 @@ test.each([
   [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN; WI; ND; SD\n'],
   [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN\n'],
 ])('neither a title nor a list in a cell hides the delimiter %j of %j', async (delimiter, text) => {
-  expect(await openTablesWithLists(new File([text], 'table.csv'))).toMatchObject([{ delimiter }]);
+  expect(await openPlanTables(new File([text], 'table.csv'))).toMatchObject([{ delimiter }]);
 });
 
 test.each(['Doe, Jane, A;EE;March 14 1984;F\n', 'Doe, Jane, A;EE;3/14/1984;F\nDoe, John, B;SP;5/2/1983\n'])(

@@ -53,20 +53,23 @@ export function openTables(file: NamedFile): Promise<readonly Table[] | undefine
   return openFile(file, false);
 }
 
-/** Like `openTables`, but a cell may be a list, such as `MN; WI; ND`. A CSV file's delimiter is then less certain. */
-export function openTablesWithLists(file: NamedFile): Promise<readonly Table[] | undefined> {
+/**
+ * Like `openTables`, but for plan files. A cell may be a list, such as `MN; WI; ND`, so a CSV file's delimiter is less
+ * certain. A workbook's cells are annotated, as `readWorkbook` describes.
+ */
+export function openPlanTables(file: NamedFile): Promise<readonly Table[] | undefined> {
   return openFile(file, true);
 }
 
-async function openFile(file: NamedFile, mayHaveLists: boolean): Promise<readonly Table[] | undefined> {
+async function openFile(file: NamedFile, isPlanFile: boolean): Promise<readonly Table[] | undefined> {
   const name = nameOf(file);
   const entries = await openIfZip(file, name);
   if (entries !== undefined)
     return await (isWorkbook(entries)
-      ? openWorkbook(entries, name)
-      : openArchive(entries, name, mayHaveLists));
+      ? openWorkbook(entries, name, isPlanFile)
+      : openArchive(entries, name, isPlanFile));
   const read = () => readChunks(file);
-  const delimiter = await sniffDelimiter(read(), name, mayHaveLists);
+  const delimiter = await sniffDelimiter(read(), name, isPlanFile);
   return delimiter === undefined ? undefined : [await openCsv(read, name, delimiter)];
 }
 
@@ -93,9 +96,13 @@ export async function openIfZip(file: Blob | Uint8Array, name: string): Promise<
 export const isWorkbook = (entries: readonly ZipEntry[]): boolean =>
   entries.some(({ path }) => path === '[Content_Types].xml' || path === 'mimetype');
 
-async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise<Table[]> {
+async function openWorkbook(
+  entries: readonly ZipEntry[],
+  name: string,
+  isPlanFile: boolean,
+): Promise<Table[]> {
   const tables: Table[] = [];
-  for (const sheet of await readWorkbook(entries, name))
+  for (const sheet of await readWorkbook(entries, name, isPlanFile))
     tables.push(await toTable(name, sheet.name, sheet.batches));
   return tables;
 }
@@ -103,7 +110,7 @@ async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise
 async function openArchive(
   entries: readonly ZipEntry[],
   archive: string,
-  mayHaveLists: boolean,
+  isPlanFile: boolean,
 ): Promise<Table[]> {
   const tables: Table[] = [];
   for (const entry of entries) {
@@ -111,10 +118,10 @@ async function openArchive(
     const name = `${archive}/${entry.path}`;
     if (kind === 'archive')
       throw new ExplainedError(`${archive} contains another archive, ${entry.path}. Unpack it first.`);
-    if (kind === 'workbook') tables.push(...(await openInnerWorkbook(entry, name)));
+    if (kind === 'workbook') tables.push(...(await openInnerWorkbook(entry, name, isPlanFile)));
     else if (kind === 'csv') {
       await verifyEntry(entry);
-      const delimiter = await sniffDelimiter(entry.read(), name, mayHaveLists);
+      const delimiter = await sniffDelimiter(entry.read(), name, isPlanFile);
       tables.push(await openCsv(entry.read, name, delimiter ?? ','));
     }
   }
@@ -133,7 +140,7 @@ async function openArchive(
  * Opens a workbook inside an archive. Its bytes are released once a sheet has been read to its end, so that the 50 MB
  * of CMS's landscape file don't stay in memory for a whole import. Any further pass extracts it again.
  */
-async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]> {
+async function openInnerWorkbook(entry: ZipEntry, name: string, isPlanFile: boolean): Promise<Table[]> {
   if (entry.size > maxInnerWorkbookBytes)
     throw new ExplainedError(`${name} is larger than 128 MiB. Unpack it first.`);
   let held: ZipEntry[] | undefined = await extractParts(entry, name);
@@ -146,7 +153,7 @@ async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]
       if (isOpen) held = undefined;
     },
   }));
-  const tables = await openWorkbook(parts, name);
+  const tables = await openWorkbook(parts, name, isPlanFile);
   isOpen = true;
   return tables;
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Cell } from './row.ts';
-import { openTables } from './table.ts';
+import { openPlanTables, openTables } from './table.ts';
 
 const toFile = (content: BlobPart) => new File([content], 'plans.xlsx');
 
@@ -287,11 +287,13 @@ test.each<[string, Uint8Array | string, string]>([
   expect(error.message).toContain(remedy);
 });
 
-test('an inline number with a raised digit is marked, and the next cell is not', async () => {
-  const toCell = (alignment: string) =>
-    `<c t="inlineStr"><is><r><t>$500</t></r><r><rPr><vertAlign val="${alignment}"/></rPr><t>1</t></r></is></c>`;
-  const rows = await readSheet(
-    `<sheetData><row>${toCell('superscript')}${toCell('baseline')}</row></sheetData>`,
-  );
-  expect(rows).toEqual([[{ kind: 'fault', text: '$5001', isMarked: true }, '$5001']]);
+test('a text with a raised digit is marked in a plan file, and is a string in any other workbook', async () => {
+  const toRuns = (alignment: string) =>
+    `<r><t>$500</t></r><r><rPr><vertAlign val="${alignment}"/></rPr><t>1</t></r>`;
+  const toInline = (alignment: string) => `<c t="inlineStr"><is>${toRuns(alignment)}</is></c>`;
+  const content = `<sheetData><row><c t="s"><v>0</v></c>${toInline('superscript')}${toInline('baseline')}</row></sheetData>`;
+  const file = toFile(pack({ sheets: [['', content]], strings: `<si>${toRuns('superscript')}</si>` }));
+  const marked = { kind: 'fault', text: '$5001', isMarked: true };
+  expect(await openTables(file)).toMatchObject([{ beginning: [['$5001', '$5001', '$5001']] }]);
+  expect(await openPlanTables(file)).toMatchObject([{ beginning: [[marked, marked, '$5001']] }]);
 });

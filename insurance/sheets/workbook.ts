@@ -33,16 +33,21 @@ export const saveAsXlsx = 'Open it in Excel and save it as "Excel Workbook (.xls
 /**
  * Opens the visible sheets of a workbook.
  *
+ * @param annotates whether a cell says what its text does not show, such as a superscript or struck-out part
  * @throws {ExplainedError} if it is no xlsx file, damaged, or too large
  */
-export async function readWorkbook(entries: readonly ZipEntry[], file: string): Promise<Sheet[]> {
+export async function readWorkbook(
+  entries: readonly ZipEntry[],
+  file: string,
+  annotates = false,
+): Promise<Sheet[]> {
   try {
     const workbook = await readParts(entries, file);
     const used = { cells: 0, merged: 0 };
     const sheets: Sheet[] = [];
     for (const { name, entry } of workbook.sheets) {
       const merges = await survey(workbook, entry, nameTable({ file, sheet: name }), used);
-      sheets.push({ name, batches: (endsRow) => streamRows(workbook, entry, merges, endsRow) });
+      sheets.push({ name, batches: (endsRow) => streamRows(workbook, entry, merges, endsRow, annotates) });
     }
     return sheets;
   } catch (cause) {
@@ -110,6 +115,7 @@ async function* streamRows(
   entry: ZipEntry,
   merges: ReadonlyMap<number, readonly Range[]>,
   endsRow: EndsRow | undefined,
+  annotates: boolean,
 ): AsyncGenerator<Cell[][], void, undefined> {
   let rows: Cell[][] = [];
   let row = 0;
@@ -132,7 +138,7 @@ async function* streamRows(
   const parser: SheetParser = new SheetParser((stored) => {
     while (row < stored.row) endRow();
     pad(stored.column);
-    const cell = toCell(stored, workbook);
+    const cell = annotates ? toAnnotatedCell(stored, workbook) : toCell(stored, workbook);
     cells.push(cell);
     // A row in which a merged range begins is read to its end, because the rows below need the merged value.
     if (endsRow?.(stored.column, cell) && !merges.has(row)) parser.skipRow();
@@ -152,14 +158,17 @@ const lacksResult = ({ formula, value, type }: StoredCell, { isCalculated }: Wor
 function toCell(cell: StoredCell, workbook: Workbook): Cell {
   const { type, value = '' } = cell;
   if (lacksResult(cell, workbook)) return { kind: 'fault', text: `=${cell.formula}` };
-  if (type === 's') {
-    const text = workbook.strings[Number(value)] ?? '';
-    return workbook.markedStrings?.has(Number(value)) ? toMarked(text) : text;
-  }
-  if (cell.isMarked) return toMarked(value);
+  if (type === 's') return workbook.strings[Number(value)] ?? '';
   if (type === 'str' || type === 'inlineStr' || type === 'd') return value;
   if (type === 'b') return isTrue(value) ? 'TRUE' : 'FALSE';
   const number = Number(value);
   if (type !== 'n' || value.trim() === '' || !Number.isFinite(number)) return { kind: 'fault', text: value };
   return showNumber(number, workbook.formats[cell.style] ?? 'General', workbook.date1904);
+}
+
+function toAnnotatedCell(stored: StoredCell, workbook: Workbook): Cell {
+  const cell = toCell(stored, workbook);
+  if (typeof cell !== 'string') return cell;
+  const isMarked = stored.type === 's' ? workbook.markedStrings?.has(Number(stored.value)) : stored.isMarked;
+  return isMarked ? toMarked(cell) : cell;
 }
