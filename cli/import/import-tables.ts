@@ -38,6 +38,7 @@ export async function importTables(
     stored: out === undefined ? stored : undefined,
     rules: mayReplace ? await readRules(options) : undefined,
     followers: options.allVariants ? stored : undefined,
+    ...(options.dryRun && { listShownMissing: () => stored.listMissing() }),
     onTotal(plans) {
       total = plans;
     },

@@ -54,6 +54,8 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
   readonly markets?: readonly Omit<MarketName, 'org'>[];
   /** Whether the caller compares a plan's variants and shows the `remarks`, so that no step needs to. */
   readonly isReviewed?: boolean;
+  /** Returns the IDs of the stored plans that the caller shows as missing, so that no warning repeats them. */
+  readonly listShownMissing?: () => Promise<readonly string[]>;
   /** Called with the number of plans, if the files list them first. */
   readonly onTotal?: (plans: number) => void;
   /** Called before CMS files are read. */
@@ -160,7 +162,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   }
   yield* actuarialValues.list();
   yield* priceNotes?.list() ?? [];
-  yield* updateWarnings?.list() ?? [];
+  yield* updateWarnings?.list(options.listShownMissing) ?? [];
   yield* checked.findings;
   if (declarations.lacksYears) {
     const markets = stored?.list?.({ state: declarations.zipCodeStates }) ?? options.markets ?? [];

@@ -75,6 +75,7 @@ export class MemoryStore {
       changeSet,
       choices,
       onDecision,
+      listShownMissing,
       ...given
     } = {},
   ) {
@@ -83,7 +84,7 @@ export class MemoryStore {
       choices,
     );
     const rules = { subject: 'me', overwrites: false, removesMissing: false, ...given };
-    const options = { org: 'a', scope, states, isConfirmed: false, stored: this.open() };
+    const options = { org: 'a', scope, states, isConfirmed: false, stored: this.open(), listShownMissing };
     const result = { said: [], kinds: [] };
     for await (const step of readSteps(files, { ...options, rules: replaces ? rules : undefined })) {
       const { text, declaration, decision } = step;

@@ -92,6 +92,28 @@ test("stored plans of the sheet's insurers are reported if it lacks them, and so
   expect(said).toContain('"PPO 1" beside "ppo-1"');
 });
 
+test('if the stored plans cannot be listed, the import goes on with one warning', async () => {
+  const store = new MemoryStore();
+  const stored = { ...store.open(), listSeries: () => Promise.reject(new Error('The export failed.')) };
+  store.open = () => stored;
+  const { said, kinds } = await store.import(
+    { 'plans.csv': 'ID,Carrier,Ded\nA,Elm,5\nB,Oak,5\n' },
+    { choices },
+  );
+  expect(kinds).toEqual(['new', 'new']);
+  expect(said.filter((text) => text.includes('lacks'))).toEqual([
+    'Stored plans that the sheet lacks could not be listed. The export failed.',
+  ]);
+});
+
+test('a missing plan that a dry run lists gets no second warning, except about its respelled key', async () => {
+  const { said } = await importTwice('ID,Ded\nA,5\nppo-1,5\n', 'ID,Ded\nA,5\nPPO 1,5\n', {
+    listShownMissing: async () => ['a:ppo-1:2027'],
+  });
+  expect(said).not.toContain('lacks');
+  expect(said).toContain('"PPO 1" beside "ppo-1"');
+});
+
 test('an export of some plans gets no warning about the others', async () => {
   const { said, kinds } = await importTwice('ID,Ded\nA,5\nB,5\n', 'objectId,deductible\na:A:2027,6\n');
   expect(kinds).toEqual(['changed']);

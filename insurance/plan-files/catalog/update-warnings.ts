@@ -1,4 +1,5 @@
 import { count } from '../../../src/lib/count.ts';
+import { toReason } from '../../../src/lib/error-reason.ts';
 import { toShownId } from '../../../src/plan/id.ts';
 import type { Decision, StoredPlans } from '../decision.ts';
 import type { Finding } from '../layout.ts';
@@ -45,12 +46,24 @@ export class UpdateWarnings {
     if (name !== undefined) this.#series.set(name, series);
   }
 
-  async *list(): AsyncGenerator<Finding> {
-    const storedIds =
-      this.#series.size > 0 ? await this.#stored?.listSeries?.([...this.#series.values()]) : [];
-    const lacking = (storedIds ?? []).filter((objectId) => !this.#listedIds.has(objectId)).sort();
-    for (const text of [...this.#describeRows(), ...this.#describeLacking(lacking)])
+  /** @param listShown returns the IDs of the missing plans that the caller shows itself */
+  async *list(listShown?: () => Promise<readonly string[]>): AsyncGenerator<Finding> {
+    for (const text of [...this.#describeRows(), ...(await this.#checkLacking(listShown))])
       yield { kind: 'note', text, isWarning: true };
+  }
+
+  async #checkLacking(listShown?: () => Promise<readonly string[]>): Promise<string[]> {
+    if (this.#series.size === 0) return [];
+    const shown = new Set(await listShown?.());
+    try {
+      const storedIds = (await this.#stored?.listSeries?.([...this.#series.values()])) ?? [];
+      const lacking = storedIds.filter((objectId) => !this.#listedIds.has(objectId)).sort();
+      return [...this.#describeLacking(lacking, shown)];
+    } catch (error) {
+      if (error instanceof Error && error.name === 'AbortError') throw error;
+      // The list only serves a warning, so its failure must not stop the import.
+      return [`Stored plans that the sheet lacks could not be listed. ${toReason(error)}`];
+    }
   }
 
   *#describeRows(): Generator<string> {
@@ -63,9 +76,10 @@ export class UpdateWarnings {
       yield `The sheet adds a custom field to stored plans, and has no column for these values, which stay as they are: ${listNames([...values], maxNamedValues)}. If a column was renamed, give it its former meaning.`;
   }
 
-  *#describeLacking(lacking: readonly string[]): Generator<string> {
-    if (lacking.length === 0) return;
-    yield `The sheet lacks ${count(lacking.length, 'stored plan')} of the same year, state, and insurer: ${listExamples(lacking)}. An import does not delete such plans.`;
+  *#describeLacking(lacking: readonly string[], shown: ReadonlySet<string>): Generator<string> {
+    const unshown = lacking.filter((objectId) => !shown.has(objectId));
+    if (unshown.length > 0)
+      yield `The sheet lacks ${count(unshown.length, 'stored plan')} of the same year, state, and insurer: ${listExamples(unshown)}. An import does not delete such plans.`;
     const respelled = lacking.flatMap((objectId) => {
       const newId = this.#newIds.get(toLooseId(objectId));
       return newId === undefined ? [] : `${quote(toShownId(newId))} beside ${quote(toShownId(objectId))}`;

@@ -106,8 +106,6 @@ export class SinglePlans implements ReviewStore {
   readonly #api: FilesApi;
   readonly #org: string;
   #token: string | undefined;
-  /** What could not be looked up, although the check can go on without it. */
-  readonly warnings: string[] = [];
 
   readonly revisions = new Revisions((path, changeToken) =>
     changeToken === undefined
@@ -162,13 +160,7 @@ export class SinglePlans implements ReviewStore {
 
   async listSeries(series: readonly Series[]): Promise<string[]> {
     const found: string[][] = [];
-    try {
-      for (const each of series) found.push(await this.#listOneSeries(each));
-    } catch (error) {
-      if (error instanceof SignedOutError || !(error instanceof ExplainedError)) throw error;
-      this.warnings.push(`Stored plans that the sheet lacks could not be listed. ${error.message}`);
-      return [];
-    }
+    for (const each of series) found.push(await this.#listOneSeries(each));
     return found.flat();
   }
 

@@ -81,7 +81,6 @@ export async function check(
   const markets = await compareMarkets(stored, withdrawals, declarations);
   const checked = {
     ...review,
-    warnings: [...(review.warnings ?? []), ...stored.warnings],
     writes: writes.length,
     // The page shows only the first cells, and must show those that its button would confirm.
     cells: cells.toSorted((a, b) => Number(!a.isImplausible) - Number(!b.isImplausible)).map(describe),
