@@ -272,8 +272,13 @@ export function explainCell(cell: Cell, parse: Parse<unknown>, notation: Notatio
   if (number === undefined || parse(text, notation) !== undefined) return undefined;
   const plain = number.replaceAll(isEither(number) ? /[.,]/g : ',', '');
   if (!hasNumber(parse(text.replace(number, plain), notation))) return undefined;
+  return explainSeparator(number);
+}
+
+/** Says how to correct a number whose comma or point is ambiguous or misplaced. */
+export function explainSeparator(number: string): string {
   return isEither(number)
-    ? `may be ${plain} or ${Number(number.replace(',', '.'))}: write it without a comma or point, or with two decimals`
+    ? `may be ${number.replace(/[.,]/, '')} or ${Number(number.replace(',', '.'))}: write it without a comma or point, or with two decimals`
     : 'has a misplaced comma: write amounts as 1,250 or 1250.50';
 }
 

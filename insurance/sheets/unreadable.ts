@@ -1,5 +1,6 @@
+import { hasMisplacedComma, isEither } from '../rules/written-values.ts';
 import { readDay } from './cells.ts';
-import { nameTable, type UnreadableCell } from './row.ts';
+import { explainSeparator, nameTable, type UnreadableCell } from './row.ts';
 
 /** Says where a cell is, what is wrong with it, and what to do. */
 export function describe(cell: UnreadableCell): string {
@@ -16,6 +17,9 @@ function explain(value: string): string {
   if (value.startsWith('=')) return 'has no result: open the file in a spreadsheet and save it there';
   if (/^\d[\d.,]*E\+\d+$/i.test(value))
     return 'is a long number that a spreadsheet shortened: format the column as text, and enter it again';
+  // If the cell also has words, they may be the cause, which only its reader can tell.
+  const [, number = ''] = /^[-$ ]*([\d.,]+)[ $%]*$/.exec(value) ?? [];
+  if (isEither(number) || hasMisplacedComma(number)) return explainSeparator(number);
   if (/^\d{1,2}[/-]\d{1,2}[/-]\d{2,4}$/.test(value))
     return `${readDay(value) === undefined ? 'is not a valid date' : 'could be month/day or day/month'}: write dates as 2026-01-31`;
   return 'is not in a recognized format';
