@@ -33,7 +33,7 @@ export class CellDoubts {
     const text = textOf(cell);
     if (text === '') return;
     const doubts =
-      kind === 'date' || kind === 'custom date' ? this.#doubtDate(text, kind) : doubtAmount(text, kind);
+      kind === 'date' || kind === 'custom date' ? this.#doubtDate(cell, kind) : doubtAmount(text, kind);
     for (const [cause, remark] of doubts) {
       const key = `${cause} ${column}`;
       const known = this.#found.get(key);
@@ -57,11 +57,17 @@ export class CellDoubts {
       );
   }
 
-  *#doubtDate(text: string, kind: CellKind): Generator<[Cause, string]> {
+  *#doubtDate(cell: Cell | undefined, kind: CellKind): Generator<[Cause, string]> {
+    const text = textOf(cell);
     const day = readDay(text);
     if (day === undefined) return;
     if (kind === 'custom date' && hasTime(text))
       yield ['lost time', 'is read without its time. To keep the time, read the column as text'];
+    if (kind === 'custom date' && typeof cell === 'object' && cell.hasLostTime)
+      yield [
+        'lost time',
+        'is read without its time. To keep the time, save the sheet as CSV, and read the column as text',
+      ];
     const written = removeTime(text);
     const year = day.slice(0, 4);
     if (Number(year) > this.#lastLikelyYear && !written.includes(year))

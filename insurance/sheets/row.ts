@@ -19,6 +19,8 @@ export type Cell =
        * text `$5001`, which can serve as a key or a text, but not as a number.
        */
       readonly isMarked?: true;
+      /** Whether this number is a date with a time other than midnight, which `text` leaves out. */
+      readonly hasLostTime?: true;
     };
 
 /**

@@ -1,6 +1,8 @@
 import { expect, test } from 'bun:test';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { CellDoubts } from './doubts.ts';
+import { american } from './notation.ts';
 import type { Cell } from './row.ts';
 import { openPlanTables, openTables } from './table.ts';
 
@@ -296,4 +298,16 @@ test('a text with a raised digit is marked in a plan file, and is a string in an
   const marked = { kind: 'fault', text: '$5001', isMarked: true };
   expect(await openTables(file)).toMatchObject([{ beginning: [['$5001', '$5001', '$5001']] }]);
   expect(await openPlanTables(file)).toMatchObject([{ beginning: [[marked, marked, '$5001']] }]);
+});
+
+test('a numeric date in a custom column gets a warning if it loses a time other than midnight', async () => {
+  const rows = [46248, 46248.75].map((serial) => `<row><c s="1"><v>${serial}</v></c></row>`);
+  const content = `<sheetData>${rows.join('')}</sheetData>`;
+  const [table] = await openPlanTables(toFile(pack({ sheets: [['', content]], formats: ['m/d/yyyy h:mm'] })));
+  const doubts = new CellDoubts();
+  for (const [at, [cell]] of table.beginning.entries())
+    doubts.add(cell, 'custom date', 'Approved', { file: table.file, row: at + 1 });
+  expect(doubts.list(american)).toEqual([
+    expect.stringContaining('row 2, Approved: "2026-08-14" is read without its time'),
+  ]);
 });

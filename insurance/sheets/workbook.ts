@@ -33,7 +33,7 @@ export const saveAsXlsx = 'Open it in Excel and save it as "Excel Workbook (.xls
 /**
  * Opens the visible sheets of a workbook.
  *
- * @param annotates whether a cell says what its text does not show, such as a superscript or struck-out part
+ * @param annotates whether a cell says what its text does not show: a superscript, a struck-out part, or a time
  * @throws {ExplainedError} if it is no xlsx file, damaged, or too large
  */
 export async function readWorkbook(
@@ -168,7 +168,10 @@ function toCell(cell: StoredCell, workbook: Workbook): Cell {
 
 function toAnnotatedCell(stored: StoredCell, workbook: Workbook): Cell {
   const cell = toCell(stored, workbook);
-  if (typeof cell !== 'string') return cell;
+  if (typeof cell !== 'string') {
+    const hasLostTime = /^\d{4}-\d\d-\d\d$/.test(cell.text) && Number(stored.value) % 1 > 0;
+    return hasLostTime ? { ...cell, hasLostTime } : cell;
+  }
   const isMarked = stored.type === 's' ? workbook.markedStrings?.has(Number(stored.value)) : stored.isMarked;
   return isMarked ? toMarked(cell) : cell;
 }
