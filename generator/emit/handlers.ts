@@ -50,7 +50,7 @@ export type AllHandlers<Context> = {
 
 type OptionalId = ${optional.map(({ operationId }) => quoted(operationId)).join(' | ') || 'never'};
 
-/** The same for programs that must still compile when the contract gains an operation. */
+/** The handlers with some operations optional, so that programs still compile when the contract gains one. */
 export type Handlers<Context> = Omit<AllHandlers<Context>, OptionalId> & Partial<Pick<AllHandlers<Context>, OptionalId>>;
 `;
   const used = ['Body', 'ClientSignal', 'Incoming', 'NoHeaders', 'ProblemAnswer', 'Stream'].filter((name) =>

@@ -1580,5 +1580,5 @@ export type AllHandlers<Context> = {
 
 type OptionalId = 'searchPlanIndex' | 'listPlanIndex' | 'countPlanIndex' | 'countWholePlanIndex' | 'multiSearch' | 'multiSearchPlanIndex' | 'searchAnyIndex' | 'listAnyIndex' | 'countAnyIndex' | 'countWholeAnyIndex' | 'getPlanDocument' | 'getPlanDocuments' | 'getAnyDocuments' | 'continueScroll' | 'closeScroll' | 'openPointInTime' | 'closePointInTime' | 'getPlanIndex' | 'pingPlanIndex' | 'findPlanFields' | 'listPlanFields' | 'getBase' | 'getConsumers' | 'getMe' | 'getSignIn';
 
-/** The same for programs that must still compile when the contract gains an operation. */
+/** The handlers with some operations optional, so that programs still compile when the contract gains one. */
 export type Handlers<Context> = Omit<AllHandlers<Context>, OptionalId> & Partial<Pick<AllHandlers<Context>, OptionalId>>;
