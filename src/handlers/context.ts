@@ -37,7 +37,10 @@ export interface Context extends Pick<Config, HandlerSettings> {
   readonly store: Store;
   readonly search: Search;
   readonly nodes: NodeWatch;
-  /** Why this process refuses to use its engines, such as a Redis of another installation; otherwise undefined. */
+  /**
+   * Why this process refuses to use Redis and Elasticsearch, for example because Redis belongs to another installation;
+   * otherwise undefined.
+   */
   readonly identity: { readonly refusal: string | undefined };
   /** Why Elasticsearch or an identity provider keeps this new process from becoming ready. */
   readonly access: { readonly refusal: string | undefined };
@@ -45,7 +48,7 @@ export interface Context extends Pick<Config, HandlerSettings> {
   readonly waits: Waits;
   readonly refills: RefillGuard;
   readonly limits: Limits;
-  /** Searches whose pages are being read. */
+  /** The paged searches for which this process keeps an index snapshot open. */
   readonly cursors: OpenCursors;
   readonly metrics: Metrics;
   /** Counters of events within requests. */

@@ -9,7 +9,7 @@ export function encodeCursor(list: string, position: string): string {
 
 /**
  * Returns the position in a cursor. Throws `Failure('malformed-parameter')` for a cursor of another list. Clients could
- * forge one, so the position must also match `form`.
+ * forge a cursor, so the position must also match `form`.
  */
 export function decodeCursor(list: string, cursor: string, form: RegExp): string {
   const bytes = Buffer.from(cursor, 'base64url');

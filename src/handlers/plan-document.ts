@@ -68,8 +68,8 @@ export function withoutMove(faults: readonly Fault[]): Fault[] {
  * each objectId must occur once, or one document would overwrite another in the index. Its custom values must be within
  * their limit. Further faults than `maxFaults` are omitted.
  *
- * If the schema rejects the plan, too, one answer can list all faults. So values that are not objects, ids or
- * organizations are skipped: the schema reports them.
+ * This also runs on a body that the schema has rejected, so that one response can list all faults. It skips values of
+ * the wrong type, which the schema already reports.
  */
 export function treeFaults(body: unknown): Fault[] {
   const faults = customFaults(body);
@@ -101,8 +101,9 @@ function customFaults(body: unknown): Fault[] {
 }
 
 /**
- * Returns what is probably a mistake in a plan that the schema accepts. Stored plans may have it, and clients must be
- * able to send them back, so only strict writes are refused for it.
+ * Returns what is probably a mistake in a plan that the schema accepts. Only writes with `Prefer: handling=strict` are
+ * refused for these mistakes, because stored plans may already have them, and clients must be able to send those plans
+ * back.
  */
 function strictFaults({ state, validFrom, validTo }: Plan): Fault[] {
   const faults: Fault[] = [];

@@ -85,14 +85,17 @@ interface Write {
 }
 
 /**
- * Returns whether the answer to a write contains the plan: the caller wants it and may read it. The scopes of this
- * request count, even if an earlier create is replayed.
+ * Returns whether the answer to a write contains the plan: the caller wants it and may read it. For a retry with an
+ * idempotency key, the scopes of the retry's token decide, not those of the first request.
  */
 export function hasBody({ principal }: Client, { minimal }: Preferences): boolean {
   return !minimal && principal.scopes.has('plans:read');
 }
 
-/** Returns whether a write will wait until it is searchable: the caller wants that, and a slot is free. */
+/**
+ * Returns whether a write will wait until it is searchable: the caller wants that, and the limit on concurrently
+ * waiting writes has not been reached.
+ */
 export function willWait(context: Context, { principal }: Client, { waitMs }: Preferences): boolean {
   if (waitMs === undefined || waitMs === 0) return false;
   return context.limits.waits.exhausted(chargedTo(context, principal)) === undefined;

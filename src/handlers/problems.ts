@@ -6,7 +6,7 @@ import type { Fault } from '../routes/generated/validators.js';
 import type { Clash } from '../store/commit.ts';
 import { entityTag } from './revision-names.ts';
 
-/** Problems that several operations return. */
+/** The 404 response for an unknown plan. */
 
 export const notFound = () => problem('not-found', { detail: 'There is no plan with this objectId.' });
 
@@ -58,7 +58,7 @@ export function preconditionFailed(revision: string | undefined, ifNoneMatch?: s
   });
 }
 
-/** For a line of an import that is based on an earlier revision. */
+/** The 412 problem for an import line whose plan has changed since the revision that the line names. */
 export const outdated = () =>
   problem('precondition-failed', {
     detail:

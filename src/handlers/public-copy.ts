@@ -3,7 +3,8 @@ import type { StoredPlan } from '../store/stored-plan.ts';
 import { entityTag } from './revision-names.ts';
 
 /**
- * Returns what a caller without a token gets of a plan with custom fields; undefined if the plan has none to hide.
+ * Returns a plan without its custom (user-defined) fields, which anonymous callers may not see. Returns undefined if
+ * the plan has none.
  *
  * Writing this copy back would delete the fields. So its ETag names no revision, and its answer needs `no-store`, or a
  * browser would keep using it after its user has signed in. The ETag ends in 0 because the typed client parses the

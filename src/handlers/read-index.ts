@@ -1,8 +1,8 @@
 /**
  * The guard around a read of the search index. Elasticsearch gives no sign that an index lacks plans because it is
- * being refilled, or lacks fields because an earlier version has filled it. And a rebuild or a rollback can switch to
- * another index at any moment. So the guard records what a read relies on, and checks that both before and after the
- * read.
+ * being refilled from Redis, or lacks fields because an earlier version has filled it. And a rebuild or a rollback can
+ * switch to another index at any moment. So the guard records what a read relies on, and checks that both before and
+ * after the read.
  */
 import type { Search } from '../es/client.ts';
 import { currentForms, type EntryForms, earlierForms } from '../es/entry-forms.ts';
@@ -25,7 +25,10 @@ interface ReadScope {
  */
 type UsedFields = { readonly [Group in FieldGroup]?: ReadonlySet<string> };
 
-/** A busy process skips the request to Redis before a read, if another read has made one this recently. */
+/**
+ * Before a read, Redis is asked whether the index is complete. That check is skipped if another read has made it within
+ * this time.
+ */
 const recentMs = 100;
 
 /**

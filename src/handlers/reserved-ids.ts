@@ -1,6 +1,10 @@
 /**
- * The IDs that imports make are predictable, so only their organization may take them. `REQUIRE_ORG_PREFIX` reserves
- * all IDs. A refusal depends on the request and on the caller's own plan, never on what other organizations store.
+ * Object IDs are unique across all organizations. Imports generate predictable IDs, such as `ORG:ID:YEAR`, which
+ * another organization could take first. So those IDs are reserved for ORG. With the setting `REQUIRE_ORG_PREFIX`,
+ * every new ID must begin with its organization.
+ *
+ * A refusal depends only on the request and the caller's own plan, so it reveals nothing about what other organizations
+ * store.
  */
 import { tree } from '../es/generated/tree.ts';
 import { listIds, listNodes } from '../plan/document/tree.ts';

@@ -51,7 +51,7 @@ export interface ExportPosition {
 export const revisionForm = /^[0-9]{1,16}$/;
 const exportForm = /^([0-9]{1,16})\.([0-9]{1,16})$/;
 
-/** Returns the position after the change with this revision. */
+/** Returns the position in the change feed just after the change with this revision. */
 export function encodePosition(revision: number | string): string {
   return String(revision);
 }

@@ -29,8 +29,8 @@ export function toSummary(
 }
 
 /**
- * The change set is sent only on request: clients generated for Java from an earlier contract reject unknown
- * properties.
+ * Returns what the client stated about a write. `changeSet`, the ID that groups related writes, is included only on
+ * request, because Java clients generated from an earlier contract reject unknown properties.
  */
 export function showStated(
   stated: StatedByClient | undefined,

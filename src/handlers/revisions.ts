@@ -16,7 +16,8 @@ export async function findRevision(
 ) {
   if (number === undefined) return undefined;
   const revision = String(number);
-  // Read the stream first: history has every revision that the stream has dropped.
+  // Recent revisions are in the Redis stream of changes, and older ones in the history index. The stream drops a
+  // revision only once the history has it, so reading in this order cannot miss it.
   const change = await readRevision(store, caller, plan, revision);
   if (change === 'hidden') return undefined;
   if (change !== undefined) return change;
@@ -47,8 +48,8 @@ export async function findEarlier(
 }
 
 /**
- * Waits until queries of the history see the caller's writes up to `token`; without one, only for a moment. Throws
- * `Failure`.
+ * Waits until queries of the history see the caller's writes up to the revision `token`. Without a token, it waits only
+ * briefly. Returns the filter for the part of the history that the caller may see. Throws `Failure`.
  */
 export async function openHistory(
   { store, search, waits }: Context,

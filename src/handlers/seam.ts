@@ -1,6 +1,7 @@
 /**
- * What the service calls in `insurance/`. `insurance/handlers/` implements it, and `src/roles/api.ts` passes it in. The
- * service also has code of its own about insurance, which reads shoppers' phrases, and stores markets and drug lists.
+ * The interface through which the service calls the insurance features in `insurance/`, such as quotes.
+ * `insurance/handlers/` implements it, and `src/roles/api.ts` passes it in. Not all insurance code is behind it: the
+ * service itself parses shoppers' search phrases, and stores markets and drug lists.
  */
 import type { FindCounties } from '../es/reading/places.ts';
 import type { MarketMove, Plan } from '../plan/types.ts';
@@ -37,8 +38,8 @@ export interface WriteRules {
    */
   listMarketMoves(objectId: string, before: Plan | undefined, after: Plan | undefined): MarketMove[];
   /**
-   * Returns the plans that a transaction with these moves must mark as optional in each market's declaration (its list
-   * of expected plans), so that the declaration stays true.
+   * An organization can declare which plans a market must have to be complete. Adding or removing a plan would
+   * contradict that list. This returns the plans that the transaction must therefore mark as optional in it.
    */
   findOptionalPlans(store: Store, caller: Caller, moves: readonly MarketMove[]): Promise<OptionalPlans[]>;
 }

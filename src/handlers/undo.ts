@@ -8,8 +8,10 @@ import type { StoredPlan } from '../store/stored-plan.ts';
 import { toResult } from './change-plan.ts';
 
 /**
- * Applies the inverse of a revision's change to the current plan. That brings back only IDs that the plan has had, so
- * reserved ones are not refused.
+ * Applies the inverse of a revision's change to the current plan.
+ *
+ * Other writes may not add object IDs that are reserved for another organization (`reserved-ids.ts`). An undo skips
+ * that check, because it only restores IDs that the plan has had before.
  *
  * @param before the plan before that revision
  */
@@ -22,7 +24,7 @@ export function reverse(
   const toPlan = (plan: Json) => toResult(plan, undone, maxBytes, strict);
   if (before === undefined) return { refused: missing('The history has no plan before this revision.') };
   if (undone.body === undefined) {
-    // Only a create can follow a deletion.
+    // The undone revision deleted the plan. If the plan exists now, someone has created it again since.
     if (current !== undefined) return conflict(obstacles.recreated);
     return toPlan(JSON.parse(before));
   }

@@ -18,8 +18,8 @@ type WriteRequest = Client & {
 };
 
 /**
- * Returns the part of a commit that describes the request: its caller, what the client states, its trace, and whether
- * the client waits. Throws like `requireOwnStore`.
+ * Returns the part of a commit that describes the request: its caller, the client's headers such as `Change-Reason`,
+ * its trace, and whether the client waits until the write is searchable. Throws like `requireOwnStore`.
  */
 export function toWrite(context: Context, request: WriteRequest, preferences: Preferences) {
   requireOwnStore(context);

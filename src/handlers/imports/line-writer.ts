@@ -56,7 +56,9 @@ export class LineWriter {
     return { answer: answer.then((value) => this.#text(value)), isLast: end !== undefined };
   };
 
-  /** Returns a line with the `Change-Token` of all lines that are answered. */
+  /**
+   * Returns the response's last line. It has a `Change-Token`, with which later reads see all of the import's writes.
+   */
   readonly token = (): string => {
     const line: components['schemas']['ImportToken'] = { token: encodePosition(this.#newest) };
     return `${JSON.stringify(line)}\n`;
@@ -124,7 +126,8 @@ export class LineWriter {
     const write = { ...document, ...author, facts };
     try {
       requireOwnStore(context);
-      // Every kind of line waits for this read, so that none overtakes an earlier line that frees an objectId it needs.
+      // Deletions await this read, too, although they do not need the count. All lines are thus delayed alike.
+      // Otherwise, a line could overtake an earlier one that frees an objectId which it needs.
       const removedCustom = this.#options.countsRemovedCustom ? await this.#countRemovedCustom(document) : 0;
       if (document.body === '') {
         const ifMatch = base === undefined ? [] : [base];

@@ -1,7 +1,7 @@
 /**
  * The cursor of a list that is sorted by a custom field. It has the sort key and the ID of the page's last plan. A
- * value can be longer than a cursor may be. Then the plan's revision stands in for the key, which is read from that
- * revision.
+ * value can be longer than a cursor may be. In that case, the cursor has the plan's revision number instead, and
+ * decoding reads the sort key from that revision.
  */
 import { earlierForms } from '../../es/entry-forms.ts';
 import type { FoundPlans, PlanPlace } from '../../es/lists/plans.ts';

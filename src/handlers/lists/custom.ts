@@ -46,7 +46,7 @@ const toEntry = ({ name }: { readonly name: string }) => `custom.${name}`;
 const readOrder = (text: string, forms: EntryForms): CustomOrder =>
   text.startsWith('-') ? { name: text.slice(1), order: 'desc', forms } : { name: text, order: 'asc', forms };
 
-/** Conditions that differ only in the value are alternatives. */
+/** Conditions with the same field and operator are combined with OR, and all others with AND. */
 function compileConditions(texts: readonly string[], forms: EntryForms): Query[] {
   // The contract's schema ensures that `readCondition` can parse every text.
   const conditions = texts.flatMap((text) => readCondition(text) ?? []);

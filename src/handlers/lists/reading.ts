@@ -8,8 +8,8 @@ import { findPage } from './find-page.ts';
 import type { ListRequest } from './list-request.ts';
 
 /**
- * Like `findPage`, but first parses `q` into filters, such as a metal level for "gold". Those apply in addition to the
- * request's own filters. Throws `Failure`.
+ * Like `findPage`, but first parses `q` into filters, so that "gold" selects the plans with that `metalLevel` (a grade
+ * of coverage). These filters apply in addition to the request's own filters. Throws `Failure`.
  */
 export async function findPageByPhrase(context: InsuredContext, request: ListRequest) {
   const { client, filter, shopper, page } = request;

@@ -30,7 +30,8 @@ export const createTransaction: Handlers<InsuredContext>['createTransaction'] = 
   const common = {
     ...author,
     statedByClient: { changeSet: crypto.randomUUID(), ...author.statedByClient },
-    // Only transactions have a `scope` with exactly one value, so their keys cannot collide with those of other writes.
+    // The third argument is hashed with the key. Only transactions pass exactly one value there, so their keys cannot
+    // collide with those of other writes.
     idempotency:
       key === undefined ? undefined : toIdempotency(key, principal, [caller.all], JSON.stringify(body)),
   };
@@ -48,8 +49,8 @@ export const createTransaction: Handlers<InsuredContext>['createTransaction'] = 
     const possible = results.flatMap((result) =>
       'refused' in result ? [] : { ...result, facts: joinFacts(facts, result.facts) },
     );
-    // Ask Redis even if a write is refused: it knows the faults of the others, and whether this request has succeeded
-    // before.
+    // If a write has already been refused, still send the others to Redis as a dry run. Redis reports their faults,
+    // too, and recognizes a retry of a request that has succeeded.
     const isDryRun = query.isDryRun || possible.length < writes.length;
     const outcome = await transact(
       context.store,
@@ -73,7 +74,10 @@ export const createTransaction: Handlers<InsuredContext>['createTransaction'] = 
 
 const hasUndo = ({ body }: Request): boolean => body.writes.some(({ action }) => action === 'undo');
 
-/** Prepares the writes. Reading stored plans can be much work for a small request, so that takes a search slot. */
+/**
+ * Prepares the writes. Reading stored plans can be much work for a small request, so it counts toward the limit on
+ * concurrent searches.
+ */
 async function prepare(preparation: Preparation, request: Request) {
   const { context, caller } = preparation;
   const readsPlans = preparation.updatesBenchmark || request.body.writes.some(readsPlan);

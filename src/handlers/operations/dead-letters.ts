@@ -14,7 +14,7 @@ import { decodeCursor, encodeCursor, toNext } from '../cursor.ts';
 
 type Summary = components['schemas']['DeadLetterSummary'];
 
-/** Converts a dead letter to its summary in the contract. */
+/** Converts a dead letter (a queue message that could not be processed) to its summary in the contract. */
 function toSummary(letter: StoredDeadLetter): Summary {
   const { id, reason, attempts, firstMs, lastMs, storedMs, plan, revision } = letter;
   return {
@@ -32,7 +32,7 @@ function toSummary(letter: StoredDeadLetter): Summary {
   };
 }
 
-/** Why a dead letter cannot be redriven. */
+/** Why a dead letter cannot be redriven, which means queued for processing again. */
 const unreadableLetter = 'The message is unreadable and names no plan, so it can only be dropped.';
 const noDeadLetter = 'There is no dead letter with this ID. It may have been redriven or dropped.';
 

@@ -24,8 +24,8 @@ const lineEnd = '}\n';
 
 /**
  * `GET` and `HEAD /v1/exports`. Reads the plans by revision, up to the newest revision at the start. A plan that is
- * changed meanwhile gets a revision beyond that, so none is sent twice. A page is read only when the client has taken
- * the one before, and for HEAD none. Exports yield to other requests.
+ * changed meanwhile gets a revision beyond that, so none is sent twice. A page is read only when the client has
+ * consumed the previous page. HEAD reads no pages. Exports yield to other requests.
  *
  * With `hasMarks`, checkpoint lines (marks) follow the pages, and the last one says why the export ended. Without them,
  * the stream fails if Redis stays unreachable, and the server cuts the connection instead of ending the answer.
@@ -114,7 +114,10 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
   return { status: 200, headers: { 'change-token': encodePosition(head) }, body };
 };
 
-/** @param plan canonical JSON. Its first member, which `readMember` cannot read, is always `_org`. */
+/**
+ * @param plan canonical JSON. `readMember` cannot read an object's first property. That does no harm here, because the
+ * first is always `_org`.
+ */
 function isSelected(plan: string, { state, planYear }: Selection): boolean {
   const allows = (name: string, values: readonly unknown[] | undefined) =>
     values === undefined || values.includes(readMember(plan, name));

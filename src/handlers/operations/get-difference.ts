@@ -50,7 +50,7 @@ export const getDifference: Handlers<Context>['getDifference'] = async (request,
     body: {
       from: { objectId: other ?? objectId, revision: Number(earlier.revision) },
       to: { objectId, revision },
-      // The commit stores only valid plans.
+      // Stored plans are always valid, so they need no validation here.
       ...findDifference(JSON.parse(earlier.body), JSON.parse(later.body)),
     },
   };

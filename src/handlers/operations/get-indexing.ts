@@ -39,6 +39,6 @@ function toTimeline(times: IndexingState['times']) {
 
 function toTime<Name extends string>(name: Name, ms: number | undefined): { readonly [N in Name]?: string } {
   if (ms === undefined) return {};
-  // A computed name widens to string.
+  // The cast is needed because TypeScript widens a computed key to `string`.
   return { [name]: new Date(ms).toISOString() } as { readonly [N in Name]: string };
 }

@@ -133,7 +133,10 @@ function toSince(nowMs: number, revision: string | undefined) {
   return { oldestAt: toDateTime(revision), oldestAgeSeconds: ageMs / 1_000 };
 }
 
-/** Converts a revision to its time: revisions are microseconds of Redis' clock, unless they had to be higher. */
+/**
+ * Converts a revision number to the time of its commit. The number is Redis' clock in microseconds, except when it had
+ * to be raised to keep revisions increasing.
+ */
 function toDateTime(revision: string): string {
   return toTime(Math.floor(Number(revision) / 1_000));
 }

@@ -43,7 +43,7 @@ export const listPlans: Handlers<InsuredContext>['listPlans'] = async (request, 
   await context.waits.untilVisible('search', caller, decodeChangeToken(headers['change-token']), signal);
   const org = caller.all ? filter.org : caller.org;
   const isForeign = filter.org !== undefined && filter.org !== org;
-  // No plan of another organization is visible.
+  // A filter on another organization must find nothing, and an empty list of IDs matches no plan.
   const visible = isForeign ? { objectId: [] } : filter;
   const shopper = isForeign ? undefined : toShopper(given);
   const counts = { total: include.includes('total'), facets };

@@ -41,8 +41,8 @@ export const countPlanIndex = (request: Requests['countPlanIndex'], context: Con
   });
 
 /**
- * `POST /v1/elastic/_msearch`, also under `/plans`. The searches run one after another, so one slot is enough for them.
- * The protocol layer has counted each of them toward the rate limit.
+ * `POST /v1/elastic/_msearch`, also under `/plans`. The searches run one after another, so they count as one toward the
+ * concurrency limit. The protocol layer has counted each of them toward the rate limit.
  */
 export const multiSearch = (request: Requests['multiSearch'], context: Context) =>
   respond<Schemas['PlanSearchResults']>(request, context, async (reader) => {
@@ -74,9 +74,9 @@ export const getPlanIndex = (request: Requests['getPlanIndex'], context: Context
 });
 
 /**
- * Answers one search of `_msearch`. An invalid search gets its own error item, because Searchkit hides the body of a
- * failed response. A temporary failure, such as 503, fails the whole request, because clients retry only then. With
- * `filter_path`, which could hide an error item, every failure fails the whole request.
+ * Answers one search of `_msearch`. An invalid search gets its own error item, because the front-end library Searchkit
+ * hides the body of a failed response. A temporary failure, such as 503, fails the whole request, because clients retry
+ * only then. With `filter_path`, which could hide an error item, every failure fails the whole request.
  */
 async function answerOneOfMany(
   reader: Reader,

@@ -41,7 +41,8 @@ export const openPointInTime = (request: Requests['openPointInTime'], context: C
       reader,
       readDurationMs(request.query.keep_alive, 'keep_alive'),
       async (snapshot) => {
-        // Elasticsearch opens a point in time on all shards, or not at all.
+        // Elasticsearch opens a point in time on all shards, or not at all. So every shard can be reported as
+        // successful.
         const { shards } = context.search;
         const _shards = { total: shards, successful: shards, skipped: 0, failed: 0 };
         return { outline: { id: await seal(reader, 'pit', snapshot), _shards }, warnings: [] };

@@ -36,7 +36,7 @@ export const listRevisions: Handlers<Context>['listRevisions'] = async (request,
   const { items, cursor } = await (ancestorsOf === undefined
     ? findPage(context, request, `revisions of ${plan}`, filter)
     : findAncestors(context, request, ancestorsOf, filter));
-  // A new plan exists in the store before history has its first revision.
+  // An empty history is not enough for a 404, because a new plan is in Redis before its revision reaches the history.
   if (items.length === 0 && query.cursor === undefined) {
     if ((await readIndexing(context.store, caller, plan)) === undefined) return notFound();
   }
@@ -55,7 +55,8 @@ export const listAllRevisions: Handlers<Context>['listAllRevisions'] = async (re
   const { query, headers } = request;
   const { objectId, changeSet, isSingle, operation, actor, person } = query;
   using _slot = acquireSlot(context, 'searches', request);
-  // For a change set, wait until the history has all writes so far, so that an undo does not miss part of it.
+  // A change set is a group of related writes, which clients list in order to undo them. So wait until the history has
+  // all writes so far, or the undo could miss some.
   const token =
     changeSet === undefined ? decodeChangeToken(headers['change-token']) : await readHead(context.store);
   const { items, cursor } = await findPage(context, request, 'revisions', {

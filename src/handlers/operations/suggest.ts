@@ -4,7 +4,7 @@ import { type Context, toCaller } from '../context.ts';
 import { acquireSlot, chargedTo } from '../limits.ts';
 import { findCorrection } from '../lists/meant.ts';
 
-/** How many times `limit` names are fetched, because several may be spellings of the same name. */
+/** Fetch this many names for each requested suggestion, because several may be spellings of the same name. */
 const spellings = 5;
 
 /**

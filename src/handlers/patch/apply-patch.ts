@@ -73,7 +73,7 @@ export function applyPatch(body: Body, current: StoredPlan, terms: Terms) {
   };
 }
 
-/** Returns the remedy if the patch was probably meant as one of another type. */
+/** Returns a hint if the faults suggest that the client needs another patch format; otherwise an empty string. */
 function adviceOn(type: Body['type'], faults: readonly Fault[], toRemove: string): string {
   if (faults.some(({ detail }) => /not null|not be empty/.test(detail)))
     return ` To remove an optional value, ${toRemove}.`;
@@ -82,7 +82,10 @@ function adviceOn(type: Body['type'], faults: readonly Fault[], toRemove: string
   return '';
 }
 
-/** Returns which invalid objects a partial plan has added: their ids are probably wrong or missing. */
+/**
+ * Returns a hint for each invalid object that the patch has added. The client probably meant to change an existing
+ * object, but gave a wrong `objectId` or none.
+ */
 function additions(before: string, result: JsonValue, faults: readonly Fault[]): Fault[] {
   const known = new Set(listIds(tree, JSON.parse(before)));
   const invalid = new Set(faults.map(({ pointer }) => pointer.slice(0, pointer.lastIndexOf('/'))));

@@ -1,5 +1,6 @@
 /**
- * A patch must have the structure of the whole plan, but people often send only the service or cost share to change.
+ * A patch must have the structure of the whole plan, but people often send only the child object that they want to
+ * change, such as one service.
  */
 import { tree } from '../../es/generated/tree.ts';
 import { findRoute, nodes } from '../../es/paths.ts';
@@ -16,7 +17,10 @@ export function adviseOnBareChild(patch: JsonObject, plan: JsonObject): string |
   return `The patch looks like one object of a plan. Put it in its place, and send that as application/json: ${bodies}.`;
 }
 
-/** Judges by the object's ID, or else by its type, or else by which relations have all of its properties. */
+/**
+ * Guesses which kinds of objects (relations) the patch could be. It tries the patch's `objectId` first, then its
+ * `objectType`, and last the names of its properties.
+ */
 function guessRelations(patch: JsonObject, plan: JsonObject): string[] {
   const stored = listNodes(tree, plan).find(({ id }) => id === patch['objectId']);
   const { objectType } = patch;

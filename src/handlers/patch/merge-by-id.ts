@@ -2,17 +2,20 @@ import { canonical } from '../../lib/json/canonical.ts';
 import { copy, isObject, type Json, type JsonObject, member, setMember } from '../../lib/json/value.ts';
 
 /**
- * Merges parts of a plan into the plan, which is changed. An object is identified by its `objectId`, wherever it is in
- * the plan, and within its list the price of a network tier by its `tier`. Values that are not objects replace the old
- * value; a list keeps its items and receives new ones. Merging the same parts again changes nothing.
+ * Merges a partial plan (`parts`) into `plan`, in place. Objects are matched by `objectId`, wherever they are in the
+ * plan. The prices of network tiers (groups of providers with their own prices) have no ID, so they are matched by
+ * `tier` within their list. A scalar replaces the old value. A list keeps its items and gains the new ones. Merging the
+ * same parts again changes nothing.
  *
  * If a property holds one object, and the part has an object with an id that is not in the plan, the new object
  * replaces the old one.
  *
- * In `custom`, each field is replaced whole, or a list could never shrink, and one named `objectId` identifies nothing.
+ * `custom` holds user-defined fields. Each of them is replaced instead of merged, because a client could otherwise
+ * never remove an item from a list there. A custom field named `objectId` is ordinary data, and is not used for
+ * matching.
  *
- * @throws {JsonLimitError} if lists and objects would be nested deeper than `maxJsonDepth`: parts may be merged into
- * earlier parts
+ * @throws {JsonLimitError} if lists and objects would be nested deeper than `maxJsonDepth`. Even a shallow patch can
+ * cause that, by merging into objects that it has just added.
  */
 export function mergeById(plan: JsonObject, parts: JsonObject): JsonObject {
   const known = new Map<string, Found>();

@@ -14,7 +14,7 @@ export class UnclearRates extends Error {
 }
 
 /**
- * Returns the plan's rates with those of a patch merged into them.
+ * Returns the plan's rates (the items of `premiums`) with those of a patch merged into them.
  *
  * @throws {UnclearRates} with the stored entries that conflict with the patch
  */

@@ -1,4 +1,7 @@
-/** Each aggregation is translated together with the function that gives its result Elasticsearch's shape. */
+/**
+ * Types for translating a client's aggregations. Each translation has `sent`, the input for the search compiler
+ * (`../search/`), and `read`, which converts the result to Elasticsearch's response format.
+ */
 import type { Json, JsonObject } from '../../lib/json/value.ts';
 import type { Result } from '../search/aggregation-results.ts';
 import type { Schemas } from '../search/compilation.ts';

@@ -1,5 +1,5 @@
 /**
- * A translation repeats parts of a request, such as a text for each field, and a response repeats the names of
+ * Translating a client's search repeats parts of it, such as a text for each field, and a response repeats the names of
  * aggregations in each bucket. So the size of a request is limited before anything else is done with it.
  */
 import type { Json } from '../../lib/json/value.ts';

@@ -6,7 +6,7 @@ import { listItems, type Translation } from './translation.ts';
 
 const oneCriterion = 'must be one criterion, such as {"_count":"desc"}';
 
-/** Translates the `order` of a `terms` aggregation to the options that the compiler has for it. */
+/** Translates the `order` of a `terms` aggregation to the options that the search compiler (`../search/`) expects. */
 export function translateOrder(
   translation: Translation,
   given: Json | undefined,

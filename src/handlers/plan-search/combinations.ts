@@ -1,4 +1,7 @@
-/** Combines translated clauses. A single one stays as it is, because each `bool` counts toward the limits. */
+/**
+ * Combines query clauses. A single clause is not wrapped in `bool`, because each `bool` counts toward a search's limits
+ * on clauses and depth.
+ */
 import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 
 export const nothing = (): JsonObject => ({ bool: { must_not: [{ match_all: {} }] } });
@@ -17,7 +20,7 @@ export function bestOf(should: JsonObject[], tieBreaker: Json = 0): JsonObject {
   return { bool: { should, scoresBest: true, ...(tieBreaker !== 0 && { tie_breaker: tieBreaker }) } };
 }
 
-/** Matches if some number of the clauses do. As in Elasticsearch, that number does not apply to a single one. */
+/** Matches if at least `minimum` clauses do. As in Elasticsearch, `minimum` is ignored if there is only one clause. */
 export const someOf = (should: JsonObject[], minimum: number): JsonObject =>
   should.length > 1 && minimum > 1 ? { bool: { should, minimum_should_match: minimum } } : anyOf(should);
 

@@ -13,7 +13,7 @@ import { readOnlyEntry } from './options.ts';
 import type { Translation } from './translation.ts';
 
 export interface Field {
-  /** The field's name for the compiler. */
+  /** The field's name for the search compiler (`../search/`). */
   readonly name: string;
   /** The field's name in the request, which may end with a `.keyword` that the index does not need. */
   readonly written: string;
@@ -56,8 +56,9 @@ export function readField(
 }
 
 /**
- * Returns a field for a clause that compares values. An attribute keeps its `.keyword`, which asks for the literal text
- * rather than an equal value, such as the same instant in another time zone.
+ * Returns a field for a clause that compares values. An attribute (a user-defined text, such as `attributes.region`)
+ * keeps its `.keyword`, which asks for the literal text rather than an equal value, such as the same instant in another
+ * time zone.
  */
 export const toComparedField = (field: Field): Field =>
   field.name.startsWith(`${attributesMap}.`) && findType(field.written) !== undefined

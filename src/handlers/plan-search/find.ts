@@ -45,7 +45,8 @@ interface Run {
 }
 
 /**
- * Throws `Failure`, with `malformed-body` if the search is invalid, and `PointInTimeGoneError` for a given snapshot.
+ * Runs a search, and reads its hits. Throws `Failure`, with `malformed-body` if the search is invalid. Throws
+ * `PointInTimeGoneError` if `options.snapshot` can no longer be read.
  */
 export async function find(reader: Reader, body: JsonObject, options: FindOptions = {}): Promise<Searched> {
   const { context, caller, budget } = reader;
@@ -121,7 +122,10 @@ async function fitToIndex(
   return fitting;
 }
 
-/** Opens a point in time that ends with the request. The limit on concurrent searches thus also limits these. */
+/**
+ * Opens a point in time that ends with the request. The limit on concurrent searches thus also limits how many are
+ * open.
+ */
 async function openOwnSnapshot({ context: { search } }: Reader): Promise<PagePosition & Disposable> {
   const groups = { hasTokens: search.fields.has('tokens'), hasEntryForms: search.fields.has('entryForms') };
   const pointInTime = await openPointInTime(search, cursorLifetimeMs);
@@ -130,8 +134,9 @@ async function openOwnSnapshot({ context: { search } }: Reader): Promise<PagePos
 }
 
 /**
- * Returns the function that sends a search's requests. It refuses a partial result in a snapshot, where later requests
- * build on it, and if `filter_path` could hide that the result is partial.
+ * Returns the function that sends a search's requests. That function throws on a partial result in two cases. In a
+ * snapshot, later requests would build on the incomplete result. With `filter_path`, the client might not see that it
+ * is incomplete.
  */
 function createSender(reader: Reader, snapshot: PagePosition | undefined): Send {
   const { owner, signal } = toBounds(reader);

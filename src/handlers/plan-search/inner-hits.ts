@@ -31,7 +31,7 @@ export function translateInnerHits(
     translation.fault(at, 'needs a name that no other inner_hits has');
   const sort = translateSort(translation, options.sort, { at: member(at, 'sort'), path });
   const selection = translateSource(translation, options._source, member(at, '_source'));
-  // The compiler allows only plain names.
+  // The client's name may be any text, but the search compiler allows only plain names. So send a generated name.
   const sentName = `inner${innerHits.size}`;
   innerHits.set(sentName, { name, path, selection, sort });
   return {

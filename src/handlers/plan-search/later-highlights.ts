@@ -1,8 +1,9 @@
 /**
- * A second search highlights what the first cannot. All custom texts share one field of nested documents, so they need
- * inner hits. And without `require_field_match`, Elasticsearch would also mark the words of Planbase's own filters,
- * such as "plan." So the second search applies the compiled full-text clauses to each wanted field, and only to the
- * plans that were found.
+ * Adds the highlights that the main search cannot produce. There are two cases. The texts of custom (user-defined)
+ * fields are in nested documents, so highlighting them needs inner hits. And with `require_field_match: false`,
+ * Elasticsearch would also mark the words of Planbase's own filters, such as "plan."
+ *
+ * So a second search applies only the full-text clauses to each wanted field, and only to the plans that were found.
  */
 import type { Query } from '../../es/client.ts';
 import { measureHit } from '../../es/cost/hit-size.ts';

@@ -81,8 +81,8 @@ export async function findExisting(
 const scrollShare = 1 / 4;
 
 /**
- * Returns how many of the plans, from the first on, fit into a scroll page, and the size of all the page's plans with
- * them. The first plan of a page always fits.
+ * Returns how many of the leading plans in `matched` fit into a scroll page, and the page's size once they are added.
+ * The first plan of a page always fits.
  *
  * @param earlierBytes the size of the plans that the page already has
  */

@@ -8,8 +8,8 @@ export type CountRequired = (optional: number) => number;
 const rulePattern = /^(?:(\d{1,3})<)?(-?\d{1,3})(%?)$/;
 
 /**
- * Reads `minimum_should_match`: a number or a percentage, which is negative for the clauses that may be missing. In
- * `2<75% 9<-3`, each rule is for more clauses than the number before it.
+ * Reads `minimum_should_match`, a number or a percentage. A negative value says how many clauses may fail to match.
+ * `2<75% 9<-3` requires all of up to 2 clauses, 75% of 3 to 9 clauses, and all but three of 10 or more.
  *
  * @param at the pointer of the object that contains the option
  */

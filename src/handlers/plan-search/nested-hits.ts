@@ -70,7 +70,10 @@ function listLastSteps(search: PlanSearch, { hits }: RawHits, name: string): Raw
     .sort((one, other) => (other._score ?? 0) - (one._score ?? 0));
 }
 
-/** Returns undefined for an object that the plan does not have, which only an outside change can put into the index. */
+/**
+ * Returns undefined for an object that the plan does not have. That happens only if something other than Planbase has
+ * written to the index.
+ */
 function convertHit(within: Within, { selection, sort }: InnerHits, hit: RawHit) {
   const located = within.objectsById.get(hit._id);
   if (located === undefined) return undefined;
@@ -91,7 +94,7 @@ function convertHit(within: Within, { selection, sort }: InnerHits, hit: RawHit)
 const toNestedIdentity = ([first, ...rest]: readonly Step[]): object | undefined =>
   first && { ...first, _nested: toNestedIdentity(rest) };
 
-/** The paths in the `_source` of inner hits begin at the plan. */
+/** The paths in the `_source` of inner hits begin at the plan. So descend to the object before applying them. */
 function selectAt({ object, steps }: Located, selection: Selection): JsonObject {
   let inner: Selection | undefined = selection;
   for (const { field } of steps) inner = inner && selectWithin(inner, field);

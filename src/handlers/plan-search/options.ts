@@ -1,6 +1,6 @@
 /**
- * Reads the objects of a request. Only listed options get through, so a client cannot set the compiler's internal
- * options.
+ * Reads the objects of a request. Only listed options get through, so a client cannot set the internal options of the
+ * search compiler (`../search/`).
  */
 import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import { member } from '../search/compilation.ts';

@@ -1,7 +1,7 @@
 /**
  * Translates `query_string` and `simple_query_string`. Both take plain words with escapes, phrases in quotation marks,
  * or one word with wildcards. Any other `query_string` goes to the parser in `query-syntax.ts`. A `simple_query_string`
- * with an operator is refused, so that it is never taken for a word.
+ * with an operator is refused, so that the operator is never searched for as a word.
  */
 
 import { member } from '../search/compilation.ts';

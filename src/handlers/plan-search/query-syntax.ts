@@ -1,6 +1,7 @@
 /**
- * Parses the part of Lucene's query syntax that filters need. Searchkit's proxy lets a browser name only certain
- * fields, and finds those names as `[\w.-]+` directly before a colon. So every other way to name a field is refused.
+ * Parses the part of Lucene's query syntax that filters need. The search UI library Searchkit has a proxy that lets a
+ * browser name only certain fields, and finds those names as `[\w.-]+` directly before a colon. So every other way to
+ * name a field is refused, because it would bypass that restriction.
  */
 
 export type Occurrence = 'must' | 'should' | 'must_not';

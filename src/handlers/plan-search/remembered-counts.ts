@@ -1,7 +1,7 @@
 /**
- * The warnings about custom fields need counts of all the caller's plans, and so a second request to Elasticsearch.
- * Those counts rarely change, and Redis can tell far more cheaply that they have not: a count that was made while all
- * of the caller's writes were searchable holds until the next of those writes.
+ * Caches the counts behind warnings such as "no plan has this custom field." Counting takes an extra request to
+ * Elasticsearch, while asking Redis whether the caller's plans have changed is cheap. A count is cached only if all
+ * earlier writes were already searchable. It then stays valid until the next write to those plans.
  */
 import type { Query } from '../../es/client.ts';
 import { countEach, type PageBounds } from '../../es/pages.ts';

@@ -21,15 +21,16 @@ type AnyRequest = Pick<SearchRequest, 'query' | 'principal' | 'accept' | 'signal
   Partial<Pick<SearchRequest, 'headers'>>;
 
 /**
- * Elastic's clients refuse a successful response without this header. Planbase searches with such a client, so every
- * result here comes from an engine that has sent exactly this value.
+ * Elastic's client libraries refuse a successful response without this header, so Planbase sends it, too. The value is
+ * accurate, because the search results do come from Elasticsearch: Planbase uses such a library itself, which checks
+ * the same header.
  */
 export const productHeader = { 'x-elastic-product': 'Elasticsearch' };
 
 /** A longer response is sent in parts, and keeps its share of the memory budget until the client has read it. */
 const maxJoinedLength = 1_000_000;
 
-// The body is parsed JSON.
+// The cast is safe because the body has been parsed from JSON.
 export const readBody = ({ body }: Pick<SearchRequest, 'body'>) => (body?.value ?? {}) as JsonObject;
 
 export const toRefusal = (errors: readonly Fault[]): Failure =>

@@ -63,7 +63,8 @@ export function writeResult(
 }
 
 export function writeCount({ found, warnings, advice }: Searched): Written {
-  // Elasticsearch's count has no `timed_out`, and clients with strict types could not read one.
+  // Elasticsearch's count has no `timed_out`, and clients with strict types could not read one. So a timeout is
+  // reported as a shard failure.
   const timeouts = found.timedOut
     ? [{ type: 'timed_out', reason: 'The count is too low, because it timed out.' }]
     : [];

@@ -24,12 +24,13 @@ interface Scroll extends Snapshot {
   /** The scroll's search. */
   readonly body?: JsonObject;
   /**
-   * A hash of the position in the first ID. A flag could not mark that ID, because 1.6.0 would copy it into the second.
+   * A hash of the position in the scroll's first ID. An ID is the first if its own position has this hash. A boolean
+   * would not work, because 1.6.0 would copy it into the second ID.
    */
   readonly firstPosition?: string;
   /** The number of hits before this position. It is too low if 1.6.0 has served some of them. */
   readonly servedHits?: number;
-  /** Present once the last hit has been served, so that the empty page needs no snapshot. */
+  /** Present once the last hit has been served, so that the final, empty page needs no snapshot. */
   readonly end?: { readonly total: RawHits['total']; readonly shards: number };
 }
 

@@ -25,8 +25,8 @@ export const withoutBeginnings: Simplification = {
   warning: 'The last word was matched only as a whole',
 };
 /**
- * Steps that turn phrases into required words. The longest phrases are given up first, because a short one beside them
- * is probably the application's own condition.
+ * Steps that turn phrases into required words. The longest phrases are given up first, because a short phrase was
+ * probably added by the application rather than typed by its user.
  */
 export const withoutPhrases = [80, 40, 20, 0].map((length) => ({
   code: 'long-phrase' as const,

@@ -37,7 +37,7 @@ function toCriterion(text: string): Json {
 /** @throws {Failure} `malformed-parameter` */
 export function withUrlOptions(body: JsonObject, options: UrlOptions): JsonObject {
   const { q, df, default_operator, size, from, sort, track_total_hits: total } = options;
-  // Elasticsearch would drop the body's query, with all its filters.
+  // Refuse `q` together with a query. Elasticsearch would silently drop the body's query, with all its filters.
   if (q !== undefined && body['query'] !== undefined)
     throw new Failure(
       'malformed-parameter',

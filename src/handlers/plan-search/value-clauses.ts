@@ -12,7 +12,10 @@ import type { Translation } from './translation.ts';
 
 const bounds = ['gt', 'gte', 'lt', 'lte'] as const;
 const valueOptions = ['value', 'case_insensitive', 'boost'];
-/** Like `match`, these also search the single words of `issuer`, unless it is written with `.keyword`. */
+/**
+ * Like `match`, these also search the single words of `issuer` (the insurer's name), unless it is written with
+ * `.keyword`.
+ */
 const patternKinds = ['wildcard', 'fuzzy'];
 
 export const valueClauses: Readonly<Record<string, TranslateClause>> = {
@@ -85,7 +88,8 @@ function translateTerms(translation: Translation, given: Json, { at }: Place): J
     translation.fault(field.at, 'must be a list of values; for one value, use term');
   if (!Array.isArray(operand) || operand.length === 0) return nothing();
   const values = operand.map((value) => toValue(value, field.type));
-  // The compiler's `terms` takes neither booleans nor a boost.
+  // The compiler's `terms` takes neither booleans nor a boost. So booleans become `term` clauses, and a boost goes on
+  // an enclosing `bool`.
   const clause =
     field.type === 'boolean' && values.every((value) => typeof value === 'boolean')
       ? anyOf([...new Set(values)].map((value) => ({ term: { [field.name]: value } })))

@@ -30,8 +30,9 @@ const maxFields = 10;
 const maxBoost = 1_000;
 
 /**
- * The fields to search if a clause names none. Custom fields are left out, because Searchkit's proxy forwards a
- * browser's `filters` as a query string, which could then search them.
+ * The fields to search if a clause names none. Custom (user-defined) fields are left out, because they may be private.
+ * The proxy of the search UI library Searchkit forwards a browser's `filters` as a query string, so any visitor could
+ * otherwise search them.
  */
 const defaultFields = [
   'planName',

@@ -1,7 +1,7 @@
 /**
  * A path into a list does not say which of its items is meant. `benefits.code` is "massage" and `benefits.copay` is
  * below 20: that can ask for a cheap massage, or for any massage and anything cheap. Such a search is refused, because
- * either guess would be silently wrong for some.
+ * either guess would be silently wrong for some users.
  */
 
 import { findRoute, splitPath, toPath, withoutKeyword } from '../../es/paths.ts';
@@ -12,7 +12,7 @@ import { type Clause, type LeafKind, readClause } from './kinds.ts';
 
 /** A condition on the items of a list. */
 interface Condition {
-  /** The relation of the items. */
+  /** The kind of object (relation) in the list, such as `benefit`. */
   readonly list: string;
   /** The whole path of the condition's field; undefined for a join, which is explicitly about one item. */
   readonly path: string | undefined;

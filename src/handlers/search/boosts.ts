@@ -1,4 +1,7 @@
-/** Elasticsearch 7.17 ignores every boost on or around a join that takes its score from the joined documents. */
+/**
+ * Elasticsearch 7.17 ignores every boost on or around a join that takes its score from the joined documents. This
+ * module works around that by moving the boost into the join's query.
+ */
 import type { Query } from '../../es/client.ts';
 import { toList } from '../../es/joins/read-clauses.ts';
 

@@ -21,7 +21,8 @@ export function toBuckets(compilation: Compilation, given: GivenAggregation, at:
   if (kind === 'histogram' && options.interval < Math.max(Math.abs(min), Math.abs(max)) * Number.EPSILON * 4)
     compilation.fault(interval, 'is too small for bounds of this size');
   if (max < min) compilation.fault(`${at}/hard_bounds/max`, 'must not be less than min');
-  // Skip listing the intervals once the search has a fault, because it may then have any number of histograms.
+  // Listing intervals takes time, and a search with a fault may have more histograms than the limit allows. It will be
+  // refused anyway, so skip the work.
   const count = compilation.faults.length > 0 ? 1 : listIntervals(given).length;
   if (count <= searchBounds.histogramBuckets) return count;
   compilation.fault(

@@ -40,7 +40,10 @@ function findOwner(given: GivenAggregation, from: string): string | undefined {
   return reachesAll(from) ? undefined : owners.find(reachesAll);
 }
 
-/** Lists the ancestors of a relation, nearest first, up to the first list item or the plan. A list item has none. */
+/**
+ * Lists the ancestors of a relation (a kind of object), nearest first, up to the first list item or the plan. A list
+ * item has none.
+ */
 function listSoleOwners(relation: string): string[] {
   const [own, outer] = findRoute(relation, tree.relation).up;
   if (own === undefined || own.list) return [];

@@ -1,7 +1,8 @@
 /**
- * `POST /v1/search` finds objects of every kind, and children never have a plan's fields. So children match a
- * `must_not` on such a field, fill its bucket for missing values, and follow the plans that are sorted by it. Earlier
- * releases gave these answers, so the results are unchanged, and the response only adds advice.
+ * `POST /v1/search` finds objects of every kind, and a plan's child objects, such as its services, never have a plan's
+ * fields. So children match a `must_not` on such a field, fill its bucket for missing values, and follow the plans that
+ * are sorted by it. Earlier releases gave these answers, so the results are unchanged, and the response only adds
+ * advice.
  */
 import { tree } from '../../es/generated/tree.ts';
 import { listValues, type Part, splitBool } from './clause-parts.ts';
@@ -14,7 +15,7 @@ import { readCriterion } from './result-options.ts';
 
 const plan = tree.relation;
 
-/** @param hits the relations that can be hits, whatever the query is */
+/** @param hits the relations (kinds of objects) that can be hits, whatever the query is */
 export function adviseOnChildren(request: Schemas['SearchRequest'], hits: Relations): Advice[] {
   const { query = { match_all: {} }, sort = [], size, aggs = {} } = request;
   if (!mixesPlans(hits) || requiresIds(query)) return [];

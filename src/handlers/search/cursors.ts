@@ -169,7 +169,7 @@ export class OpenCursors {
     for (const slot of [...this.#finished, ...this.#exhausted]) {
       const reached = this.#limit.exhausted(caller);
       if (reached === undefined) return;
-      // Anonymous callers also have a smaller total of their own.
+      // Anonymous callers share a smaller total limit. If only that limit is reached, only closing their slots helps.
       const isFull = this.#limit.total >= this.#limit.bounds.maxTotal;
       const countsInTotal = isFull || slot.caller.startsWith(anonymous);
       if (reached === 'caller' ? slot.caller === caller : countsInTotal) this.close(slot.id);

@@ -1,6 +1,7 @@
 /**
  * Warns about probable mistakes with custom fields and attributes. No schema lists their names and types, so the search
- * is checked against the caller's indexed plans.
+ * is checked against the caller's indexed plans. An entry is the nested document that holds one user-defined field,
+ * such as `custom.starRating`.
  */
 import type { Query } from '../../es/client.ts';
 import { entriesPath, hasName, type Scale } from '../../es/entries.ts';

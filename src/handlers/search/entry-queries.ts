@@ -26,7 +26,7 @@ export interface EntryPlace {
   readonly isInEntry?: boolean | undefined;
 }
 
-/** On an attribute, these kinds ask for whole values. */
+/** The kinds of clauses that compare the whole value of a key in `attributes`, rather than its words. */
 const equalityKinds: readonly EntryKind[] = ['term', 'terms', 'match'];
 
 /**

@@ -63,7 +63,7 @@ export function findTimestampsOfDays(leaf: Leaf): EntrySurprise[] {
     dates.length > maxCheckedDays
       ? compareDays(leaf, first, last)
       : dates.flatMap((date) => compareDays(leaf, date, date));
-  // This selects timestamps: the index still has the fields of 1.5.0, in which they do not count as dates.
+  // To tell timestamps from plain dates, use the index fields kept for 1.5.0, in which only plain dates count as dates.
   const filter = [anyOf(days), earlierForms.lacks('date')];
   return [
     {

@@ -11,7 +11,10 @@ import { type FieldType, findPath, resolvePath } from './resolve-path.ts';
 // Earlier releases export this type from this module.
 export type { FieldType };
 
-/** Maps a relation's name (`benefit`), and the property that holds its objects (`benefits`), to the relation. */
+/**
+ * Maps a relation's name (`benefit`), and the property that holds its objects (`benefits`), to the relation. A relation
+ * is a kind of object in a plan, as named in Elasticsearch's join field.
+ */
 const relationNames: ReadonlyMap<string, string> = new Map([
   ...aliasesIn(tree),
   ...Object.entries(relations).flatMap(([parent, children]) =>

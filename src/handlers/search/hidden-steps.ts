@@ -61,7 +61,9 @@ function withField(built: Aggregation, field: string): Aggregation {
   return Object.fromEntries(entries);
 }
 
-/** Completes a `children` or `parent` aggregation, so that its inner ones get only visible documents. */
+/**
+ * Completes a `children` or `parent` aggregation, so that its inner ones get only documents that the caller may see.
+ */
 export function toVisibleJoin(
   { visible }: Compilation,
   join: Aggregation,

@@ -31,7 +31,10 @@ export function enterJoin<Place extends JoinPlace>(
   return { ...place, outerHits: (place.outerHits ?? 1) * (isList ? size : Math.min(size, 1)) };
 }
 
-/** Converts the inner hits of a join to a relation. Adds faults to `compilation`. */
+/**
+ * Converts the inner hits of a join for Elasticsearch. `relation` is the kind of object that the join finds. Adds
+ * faults to `compilation`.
+ */
 export function compileInnerHits(
   compilation: Compilation,
   given: Schemas['SearchInnerHits'],

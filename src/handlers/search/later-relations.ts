@@ -23,11 +23,15 @@ export function listOwners(field: string): readonly string[] {
   return relations.every(isLater) ? relations : [];
 }
 
-/** Returns the later relations that a compiled query asks for by their fields. */
+/** Returns the later relations that a compiled query opts in to, by searching a field that only they have. */
 export const listAsked = (query: Query): string[] =>
   listLeaves(query).flatMap(listFields).flatMap(listOwners);
 
-/** Returns the clauses of a compiled query on IDs and types, which ask for just the objects that they match. */
+/**
+ * Returns the clauses of a compiled query that select objects by ID or `objectType`. An object that matches such a
+ * clause may be a hit even if its relation is opt-in. For example, a search for a benefit's ID finds that benefit, but
+ * does not opt in to all other benefits.
+ */
 export function listIdentifying(query: Query): Query[] {
   return listLeaves(query).flatMap((leaf) => {
     const { ids, multi_match } = leaf;
@@ -39,8 +43,9 @@ export function listIdentifying(query: Query): Query[] {
 
 function identifies({ exists, prefix, term, terms }: Query, field: string): boolean {
   if (exists !== undefined) return false;
-  // Two cases do not count. An exact `objectType` already asks for its whole relation. A `prefix` with a plan's ID
-  // would also match the IDs of all its benefits.
+  // A `term` or `terms` on `objectType` is not treated as identifying, because it already opts in to the whole
+  // relation. Nor is a `prefix` on an ID: a benefit's ID can begin with its plan's ID, so a search for the plan would
+  // also return its benefits.
   if (field === 'objectType') return (term ?? terms) === undefined;
   return (field === '_id' || field === 'objectId') && prefix === undefined;
 }

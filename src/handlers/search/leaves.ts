@@ -184,7 +184,8 @@ function toTerm(compilation: Compilation, field: string, given: Value, options: 
 /** Checks an exact value, and returns it as the index has it. */
 function toIndexedValue(compilation: Compilation, field: string, given: Value, at: string): Value {
   if (field === 'relation') return compilation.relation(String(given));
-  // Opt-in relations such as `benefit` are named after their `objectType`, so searching for the type opts in.
+  // Some kinds of objects, such as `benefit`, are hits only if the search asks for them (`later-relations.ts`).
+  // Searching for their `objectType` counts as asking.
   if (field === 'objectType') compilation.ask([String(given)]);
   const { prefix } = toIndexed(field);
   return prefix === '' ? toComparable(compilation, field, given, at) : prefix + given;

@@ -41,7 +41,8 @@ export async function turnPage(
   const after = hits[size - 1]?.sort?.slice(0, compileSort(owner.request.sort).length);
   if (hits.length > size && after !== undefined)
     return sealCursor(await readCursorKey(context.store), owner, { ...page, pointInTime, after });
-  // A client that repeats the only page of a search has no cursor, so it does not need this point in time.
+  // A point in time is kept briefly so that the last page can be retried. If that page is also the first, a retry has
+  // no cursor and opens a new point in time, so close this one now.
   if (owner.request.cursor === undefined) context.cursors.close(page.slotId);
   else finishPages(context, page);
   return undefined;

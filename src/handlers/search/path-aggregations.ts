@@ -1,4 +1,7 @@
-/** Moves an aggregation to the objects at its path, by `parent` and `children` steps that the result does not show. */
+/**
+ * Moves an aggregation to the objects at its path, by `parent` and `children` steps that the result does not show. A
+ * relation is a kind of object in a plan, such as `plan` or `benefit`.
+ */
 
 import type { Aggregation } from '../../es/client.ts';
 import { tree } from '../../es/generated/tree.ts';

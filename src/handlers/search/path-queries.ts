@@ -1,4 +1,7 @@
-/** Turns the paths in a query into joins. A clause on a path means that some object at that path matches it. */
+/**
+ * Turns the paths in a query into joins. A clause on a path means that some object at that path matches it. For
+ * example, a clause on `benefits.copay` becomes a `has_child` on the relation (kind of object) `benefit`.
+ */
 
 import type { Query, QueryInnerHits } from '../../es/client.ts';
 import { tree } from '../../es/generated/tree.ts';
@@ -21,7 +24,7 @@ interface PathPlace {
   readonly at: string;
   /** The relation of the enclosing join; undefined outside of any. */
   readonly relation?: string | undefined;
-  /** See `EntryPlace`. */
+  /** Whether an enclosing `bool` has already selected the nested document of one custom field. */
   readonly isInEntry?: boolean;
 }
 
@@ -107,7 +110,7 @@ export function stepDown(
   options: StepOptions,
 ): Query {
   if (!nestedRelations.includes(relation)) return hasChild(relation, compilation.scope(query), options);
-  // Nested documents have no organization, and are reached only from their visible owner.
+  // Nested documents need no filter on the organization, because the document that contains them already has one.
   return withBoost(inNested(relation, query, options.score_mode), options.boost);
 }
 

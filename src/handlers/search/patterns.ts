@@ -8,8 +8,8 @@ import { readType, toIndexed } from './fields.ts';
 import type { PatternInput } from './input.ts';
 
 /**
- * The default for fuzzy clauses keeps only the 50 nearest words of the dictionary, so those of other organizations
- * would displace the caller's.
+ * Makes a fuzzy clause try all similar words. Elasticsearch's default `rewrite` keeps only the 50 nearest, so words of
+ * other organizations could displace the caller's.
  */
 const rewrite = 'constant_score';
 

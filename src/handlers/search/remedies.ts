@@ -80,7 +80,7 @@ const unknownProperty = 'is not an allowed property';
 /** Matches the JSON pointers at which a field's name is a value rather than a key, such as `/sort/0`. */
 const fieldPlaces = /\/(?:field|fields\/\d+|sort\/\d+|_source(?:\/includes|\/excludes)?(?:\/\d+)?)$/;
 
-/** These two limit the work of comparing names, which a client could otherwise make large. */
+/** Suggesting similar names is costly, so the number of remedies and the length of a compared name are limited. */
 const maxRemedies = 10;
 const maxNameLength = 128;
 

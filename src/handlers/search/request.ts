@@ -87,13 +87,15 @@ function needsOnlyPlanHits(
 }
 
 /**
- * Collects advice. A misplaced part, which does not apply to the objects in its position, only gets advice, because
- * earlier releases accepted it. It is a fault if the search uses paths or comes from `/v1/elastic`.
+ * Collects warnings (advice) about probable mistakes. A part of a search is misplaced if it does not apply to the
+ * objects in its position, such as a benefit's field on plans. That is normally only a warning, because earlier
+ * releases accepted it. It is an error if the search uses paths such as `benefits.copay`, or comes from `/v1/elastic`.
  */
 function advise(compilation: Compilation, request: SearchInput): void {
   const { query = { match_all: {} } } = request;
   const { hitRelations } = compilation;
-  // Report a relation as omitted only if its objects could match the query.
+  // The response names the kinds of objects (relations) that were left out of the hits. Name a relation only if its
+  // objects could match the query.
   if (compilation.omitted.length > 0)
     compilation.omitted = intersect(compilation.omitted, listPossible(query, tree.relation));
   compilation.advice = [

@@ -26,7 +26,10 @@ export interface ResolvedPath {
   readonly isList?: boolean;
   /** Whether the path names an object, of which a search can only ask whether it exists. */
   readonly isObject?: boolean;
-  /** Whether the field is in a part, such as `premiums` or `custom` (`es/parts.ts`). 1.4.0 did not index parts. */
+  /**
+   * Whether the field is in a part: a property that is neither a child object nor marked with `x-index` in the
+   * contract, such as `premiums` or `custom` (`es/parts.ts`). 1.4.0 did not index parts.
+   */
   readonly isPart?: boolean;
   /**
    * For a map or one of its keys, such as `custom.starRating`, the name under which its nested documents are indexed

@@ -41,7 +41,7 @@ export function compileSort(sort: Schemas['SearchSort'] | undefined, forms = cur
   return compileSortOf(tree.relation, forms, sort);
 }
 
-/** Like `compileSort`, for paths that start at a relation. */
+/** Like `compileSort`, for paths that start at `start`, a kind of object (relation) such as `benefit`. */
 export function compileSortOf(
   start: string,
   forms: EntryForms,
@@ -200,8 +200,8 @@ export function compileHighlight({
 const usualFields = sourceFields.filter((field) => !fieldsSince14.includes(field));
 
 /**
- * The fields to exclude from `_source`. Each name in the list costs Elasticsearch time, so the few copies of the plan's
- * own amounts are not listed. `toHit` drops them instead.
+ * The fields to exclude from `_source`. Each name in the list costs Elasticsearch time, so the few fields that copy
+ * amounts from `planCostShares` into the plan's document are not listed. `toHit` drops them instead.
  */
 const unfetchedFields = [...internalFields.filter((field) => !(field in ownAmountsMapping)), ...longTexts];
 

@@ -140,7 +140,7 @@ const formatDate = (ms: number) => new Date(ms).toISOString().slice(0, 10);
 /** Removes `.keyword` from a field that is already a keyword. Only text fields have such a subfield. */
 export function toField(name: string): string {
   const plain = withoutKeyword(name);
-  // `attributes.keyword` is an attribute like any other.
+  // In `attributes.keyword`, "keyword" is the name of a user-defined attribute, so it must stay.
   if (plain === name || plain === attributesMap) return name;
   const path = findPath(plain);
   return path?.type === 'keyword' && !path.isObject ? plain : name;

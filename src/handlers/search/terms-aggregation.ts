@@ -74,8 +74,8 @@ function chooseValues(compilation: Compilation, terms: TermsInput, at: string) {
 }
 
 /**
- * A text with more words than this is matched in any case. After a capital that must match exactly, each further word
- * can double the states of Lucene's automaton.
+ * A text with more words than this is matched case-insensitively. After a capital that must match exactly, each further
+ * word can double the states of Lucene's automaton.
  */
 const maxWordsWithCase = 5;
 
