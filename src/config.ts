@@ -11,7 +11,10 @@ const names = new Set(Object.values(settings).map(({ name }) => name));
 /** Environment variables. An empty one counts as not set. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** With less memory, the default of `MARKET_BYTES` is halved, because evicting markets is better than being killed. */
+/**
+ * `MARKET_BYTES` is the size of the cache of plans' rates. If the process has less memory than this, its default is
+ * halved, because evicting rates is better than being killed for lack of memory.
+ */
 const memoryForMarketsBytes = 1_536 * 1_048_576;
 
 /**

@@ -5,8 +5,9 @@
 export const storeFormat = 3;
 
 /**
- * The oldest data format that this version uses without upgrading it. Earlier versions can run beside this one on such
- * data, and a rollback stays possible. Older data is upgraded (`src/store/upgrade.ts`). Indices still have this format.
+ * The oldest data format that this version uses without upgrading it. While a store stays in format 2, earlier versions
+ * can run beside this one, and a rollback stays possible. A store in format 1 is upgraded (`src/store/upgrade.ts`). New
+ * Elasticsearch indices are still labeled with format 2, even if the data in Redis has format 3.
  */
 export const sharedFormat = 2;
 

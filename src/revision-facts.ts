@@ -1,7 +1,8 @@
 /**
- * What is known about a revision besides its change. A stream entry has it as JSON in the field `facts`, because an
- * unknown property of `change` stops the backup of an earlier version. A version drops the facts that it does not know,
- * so any of them may be absent. When you add one, the compiler names the tables that lack it.
+ * Optional metadata of a plan's revision. Each write adds an entry to a Redis stream, whose field `facts` has this
+ * metadata as JSON. It cannot go into the entry's field `change`, because the backup of an earlier version stops at an
+ * unknown property there. A version drops the facts that it does not know, so any of them may be absent. When you add a
+ * fact, the type check reports each table that must list it, such as `factNames`.
  */
 export interface Facts {
   /**
@@ -9,7 +10,7 @@ export interface Facts {
    * to its predecessor.
    */
   readonly base?: number;
-  /** The lost revision that `recover` has written again. */
+  /** If the command `recover` wrote this revision to restore one that Redis had lost, the lost revision's number. */
   readonly copyOf?: number;
   /** A client's labels, which the store does not interpret. */
   readonly marks?: string[];

@@ -85,7 +85,10 @@ export function readAccess(
   return { ...readOrg(payload, rules), scopes: readScopes(payload, rules) };
 }
 
-/** Amazon Cognito names no audience in access tokens, only the client that it has issued them to. */
+/**
+ * Requires an accepted audience. Without an `aud` claim, `client_id` counts as the audience, because Amazon Cognito's
+ * access tokens name only the client that they were issued to.
+ */
 function checkAudience({ aud, client_id: client }: JWTPayload, accepted: readonly string[]): void {
   const audiences = [aud ?? client ?? []].flat();
   if (audiences.length === 0) throw new InvalidTokenError('The token has no `aud` claim.');
@@ -104,7 +107,10 @@ function checkListed(payload: JWTPayload, { listedClaim, orgs }: ClaimRules): vo
   );
 }
 
-/** A name is only for display, so one that is unfit for that is skipped, and the token stays valid. */
+/**
+ * Returns the caller's display name. A name that is too long or unprintable is skipped. It does not make the token
+ * invalid, because the name is only for display.
+ */
 function readName({ name, preferred_username: username, email }: JWTPayload): Pick<Principal, 'name'> {
   const found = [name, username, email]
     .map((value) => (typeof value === 'string' ? value.trim() : ''))
@@ -201,7 +207,10 @@ function rolesIn(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((role) => typeof role === 'string') : [];
 }
 
-/** The clock tolerance does not extend the life of a token: it expires by our clock. */
+/**
+ * Returns the token's expiry time. Throws if it has passed, or if the token's lifetime is too long. The clock tolerance
+ * applies only to the second check, so a token expires exactly by our clock.
+ */
 function readExpiry({ iat, exp }: JWTPayload, rules: ClaimRules, nowS: number): number {
   if (exp === undefined || exp <= nowS) throw new InvalidTokenError('The token has expired.');
   const issuedS = Math.min(iat ?? nowS, nowS);

@@ -162,7 +162,10 @@ export class IssuerKeys {
   }
 }
 
-/** Attributes errors of a key's import to the issuer, not to the token. */
+/**
+ * Finds a token's key in a key set. If the key cannot be imported, the issuer is at fault and not the token, so this
+ * throws `KeysUnavailableError`.
+ */
 async function findIn({ find }: KeySet, ...[header, token]: Parameters<JWTVerifyGetKey>) {
   try {
     return await find(header, token);

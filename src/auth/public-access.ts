@@ -11,7 +11,10 @@ export interface PublicAccess {
   readonly onUntrustedProxy: () => void;
 }
 
-/** Any client can send the header, so the warning must not fill the log. */
+/**
+ * The least time between two warnings about an untrusted proxy. Any client can send `X-Forwarded-For`, and could
+ * otherwise fill the log with them.
+ */
 const warnEveryMs = 3_600_000;
 
 export function createPublicAccess(

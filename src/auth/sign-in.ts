@@ -24,7 +24,7 @@ export interface SignIn {
  * issuer does not answer, or if the issuer has no such endpoints.
  *
  * @param parameters for the authorization request
- * @param retryMs time between two attempts, because anybody may cause them
+ * @param retryMs how long a failure is remembered, so that anonymous requests cannot flood the issuer with attempts
  */
 export function createSignIn(
   issuer: string,

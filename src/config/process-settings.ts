@@ -9,7 +9,10 @@ const failpoint = {
   allowed: 'like `kill before relay.announce` or `freeze after consumer.read`',
 };
 
-/** Elasticsearch has templates for indices such as `logs-plans-1`, and creates only data streams with such names. */
+/**
+ * Words with which `NAME_PREFIX` must not begin. Elasticsearch reserves names such as `logs-plans-1` for data streams,
+ * and would refuse to create an ordinary index with such a name.
+ */
 const reservedWords = ['logs', 'metrics', 'traces', 'synthetics'];
 
 const namePrefix = {

@@ -36,8 +36,8 @@ export function findDangers(config: Config): string[] {
 }
 
 /**
- * Returns the minimum of the settings `bodiesBytes` and `orgBodiesBytes`: it has room for an import, which holds 2 MiB
- * of lines and an incomplete one.
+ * Returns the lowest allowed value for each of the settings `bodiesBytes` and `orgBodiesBytes`. It leaves room for one
+ * import, which holds 2 MiB of complete lines and one incomplete line in memory.
  */
 export function minBodiesBytes({ bodyBytes }: Pick<Config, 'bodyBytes'>): number {
   return 4 * Math.max(bodyBytes, mebibyte);

@@ -1,8 +1,8 @@
 import type { Search } from './client.ts';
 
 /**
- * Moves the alias from the indices `from` to the generation `to`, in one request, so that a search always reads exactly
- * one of them. Elasticsearch applies all actions or none: throws unless all of these indices exist.
+ * Moves the alias from the indices `from` to the index `to`, in one request, so that a search always reads exactly one
+ * of them. Elasticsearch applies all actions or none: throws unless all of these indices exist.
  */
 export async function moveAlias(search: Search, from: readonly string[], to: string): Promise<void> {
   const alias = search.names.plans;

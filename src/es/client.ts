@@ -35,7 +35,10 @@ class AnyVersionTransport extends SniffingTransport {
     super({ ...options, vendoredHeaders });
   }
 
-  /** Skips the nodes that a request does not prefer, unless a node has failed. Retries thus reach all nodes. */
+  /**
+   * Chooses one of the request's `preferredHosts` while all nodes are alive. Once any node has failed, the preference
+   * is ignored, so that retries can reach every node.
+   */
   override getConnection(options: Parameters<SniffingTransport['getConnection']>[0]) {
     const { preferredHosts = [] }: RequestContext = options.context ?? {};
     const { connections } = this.connectionPool;

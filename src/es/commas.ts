@@ -1,6 +1,9 @@
 /** The rule for commas in numbers. The analyzers use these patterns, too, so they must mean the same in Java. */
 
-/** Matches a comma that may separate thousands. The search box reads each as one, and so finds 1500 in "$1,500,80%". */
+/**
+ * Matches a comma that may separate thousands. The search box treats every such comma as a thousands separator, and so
+ * finds 1500 in "$1,500,80%".
+ */
 export const thousandsComma = /,(?<=\d,)(?=\d{3}(?!\d))/g;
 
 /**

@@ -11,7 +11,7 @@ export interface WantedNames {
   /** The kind of object that has the map, such as `plan` or `benefit`. */
   readonly relation: string;
   readonly map: string;
-  /** Matches the entries of the map that should be listed. */
+  /** Selects the names to list. It is a query on entries: the nested documents that each hold one name of a map. */
   readonly entries: Query;
 }
 
@@ -28,7 +28,10 @@ interface Bucket {
 
 type Bounds = Omit<PageBounds, 'limit'>;
 
-/** Requires that every plan has the field group `entryForms` (see `indexed-fields.ts`). Throws like `readHits`. */
+/**
+ * Lists the names. Requires that every plan has the index fields that 1.6.0 added, which are called `entryForms` (see
+ * `indexed-fields.ts`). Throws like `readHits`.
+ */
 export async function listUsedNames(search: Search, wanted: WantedNames, bounds: Bounds): Promise<UsedNames> {
   // An empty index of an earlier version meets that requirement, too, but its mapping would make the aggregation fail.
   if (!search.fields.has('entryForms')) {

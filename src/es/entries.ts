@@ -1,7 +1,7 @@
 /**
- * An entry is the nested document for one name of a map, such as `custom.starRating`. Names are values here, so the
- * mapping stays the same however many there are. No schema says what type a value has, so an entry has it in every form
- * in which a search can use it.
+ * An entry is the nested document for one name of a map, such as `custom.starRating`. The name is stored as a field's
+ * value, and does not become a field itself. So new names never enlarge the mapping. No schema says what type a value
+ * has, so an entry has it in every form in which a search can use it.
  */
 import type { FieldValue } from '../plan/document/tree.ts';
 import type { Query } from './client.ts';
@@ -84,8 +84,8 @@ export const hasWords = (value: FieldValue): boolean =>
   typeof value === 'string' && !isDate(value) && (isDigits(value) || readNumber(value) === undefined);
 
 /**
- * This map's entries have no `text` or `words`. Its texts are in the plan's field `attributes`, which the clauses from
- * earlier releases keep using.
+ * The entries of the map `attributes` have no `text` or `words`. The plan's own document already has those texts in its
+ * field `attributes`, which the clauses from earlier releases keep using.
  */
 export const attributesMap = 'attributes';
 

@@ -1,6 +1,7 @@
 /**
- * Says which fields of entries (see `entries.ts`) a search reads. An index of 1.5.0 has only the `earlierForms` until
- * it has been rebuilt.
+ * An entry is the nested document for one name in a map, such as `custom.starRating` (see `entries.ts`). It has its
+ * value in several forms, each in its own field. This says which of those fields a search reads. An index of 1.5.0 has
+ * only the `earlierForms` until it has been rebuilt.
  */
 import type { FieldValue } from '../plan/document/tree.ts';
 import type { Query } from './client.ts';
@@ -8,7 +9,10 @@ import { type EntryField, type Scale, toEntryField, type ValueType } from './ent
 import { toEarlierKey, toKey } from './entry-keys.ts';
 
 export interface EntryForms {
-  /** The fields that hold the values as numbers, dates, and magnitudes, and as keys for sorts and buckets. */
+  /**
+   * The fields that hold the values as numbers, dates, magnitudes (numbers and dates on one scale), and as keys for
+   * sorts and buckets.
+   */
   readonly fields: Readonly<Record<Scale | 'key', EntryField>>;
   readonly toKey: (value: FieldValue) => string;
   /** Matches the entries with a value that cannot be converted to this scale, such as "abc" for `number`. */

@@ -1,6 +1,7 @@
 /**
- * Elasticsearch sorts and compares only values of one type. So an entry has each value as a key, which is a text, and
- * as a magnitude, which is a number. Both can be turned back into the value.
+ * A custom field can have values of any type, but Elasticsearch sorts and compares only values of one type. So values
+ * are also indexed in two uniform ways. A key is a text, for sorts and buckets. A magnitude is a number, for `min` and
+ * `max` of numbers and dates. Both can be turned back into the value.
  *
  * Each also has an earlier form, which 1.5.0 reads, and which knows neither timestamps nor codes with leading zeros.
  */

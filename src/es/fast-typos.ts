@@ -13,8 +13,8 @@ import { hasInnerHits } from './kinds.ts';
 import { mapLeaves, mapValues } from './map-leaves.ts';
 
 /**
- * Returns the faster form of a search with typos, if even its worst case needs no more of the budget than the search
- * reserves anyway.
+ * Returns the search with the faster rewrite for its fuzzy clauses. Returns undefined if it has none, or if the faster
+ * form could need more of the memory budget than the original search reserves.
  *
  * @param maxBytes the whole memory budget for searches
  */

@@ -137,9 +137,9 @@ export function refreshHistory(search: Search): Promise<void> {
 const maxRefreshMs = 1_000;
 
 /**
- * Refreshes the history before a query. Unless `current` is true, it waits at most `maxRefreshMs` and ignores errors,
- * so the query may miss the newest revisions while a node does not answer. Otherwise, it may throw
- * `Failure('unavailable')`.
+ * Refreshes the history before a query. If `current` is true, it waits for the refresh, and may throw
+ * `Failure('unavailable')`. If false, it waits at most `maxRefreshMs` and ignores errors, so the query may miss the
+ * newest revisions while a node does not answer.
  */
 export async function refreshForQueries(search: Search, current: boolean): Promise<void> {
   const refreshed = refreshHistory(search);
@@ -157,7 +157,7 @@ export interface HistoryScope {
 export interface RevisionFilter extends HistoryScope {
   readonly plans?: readonly string[] | undefined;
   readonly changeSets?: readonly string[] | undefined;
-  /** Whether to leave out the revisions of all change sets. */
+  /** Whether to leave out revisions that belong to a change set: a group of writes, such as one import. */
   readonly isSingle?: boolean;
   readonly operation?: string | undefined;
   readonly actor?: string | undefined;

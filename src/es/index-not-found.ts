@@ -4,7 +4,7 @@ import { errors } from '@elastic/elasticsearch';
 export const missingIndex = 'index_not_found_exception';
 
 /**
- * The index does not exist: the generation was replaced or abandoned, or somebody removed the index. Do not repeat the
+ * The index does not exist: a rebuild has replaced or abandoned it, or somebody has removed it. Do not repeat the
  * request: read the plans again before writing them.
  */
 export class IndexNotFoundError extends Error {

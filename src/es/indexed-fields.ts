@@ -5,8 +5,8 @@ import { tree } from './generated/tree.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
 /**
- * For each release that has added fields to the index, the clause that matches the plans which have them. A new field
- * needs a new marker. `indexed-fields.test.ts` lists the fields of each.
+ * For each release that has added fields to the index, the clause that matches the plans which have them. Such a clause
+ * is called a marker, and a new field needs a new one. `indexed-fields.test.ts` lists the fields of each.
  */
 const markers = {
   /** 1.3.0: the join tokens of `joins/tokens.ts`. */

@@ -23,8 +23,9 @@ interface Field {
 type Fields = Readonly<Record<string, Field>>;
 
 /**
- * Tells `search.fields` what the live mapping has, until `signal` is aborted. A generation's mapping
- * never changes, so this reads one only when another generation has become live, or while a rebuild may move the alias.
+ * Tells `search.fields` what the live mapping has, until `signal` is aborted. A generation is one physical search
+ * index, and searches read the live one. Its mapping never changes, so the mapping is read again only when another
+ * generation has become live, or while a rebuild may move the alias.
  *
  * @param readGenerations returns the live generation, and the one that a running rebuild fills
  */

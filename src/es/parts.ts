@@ -1,5 +1,6 @@
 /**
- * A part is a stored property that is neither a child nor a field with `x-index`. Its schema decides how it is indexed:
+ * Properties with `x-index` in `openapi.yaml` become fields or child documents. A "part" is any other stored property
+ * of a plan. Its schema decides how it is indexed:
  *
  *     a value, or an object of values   fields of its owner's document       ehbShare, limit
  *     a list of objects                 a nested document for each item      otherTiers, premiums
@@ -80,8 +81,8 @@ function readParts(owner: TreeNode): Parts {
 }
 
 /**
- * Whether a schema is a map of plain values. A missing type counts as plain, because `Custom` describes its values in
- * `patternProperties`.
+ * Whether a schema is a map of plain values. Values without a declared type count as plain, because `Custom` describes
+ * its values in `patternProperties`.
  */
 function isMapOfValues({ propertyNames, additionalProperties }: Schema): boolean {
   const { type = '' } = typeof additionalProperties === 'object' ? resolve(additionalProperties) : {};

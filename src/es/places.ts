@@ -27,7 +27,7 @@ export function withPartialCounties(plan: Plan): Plan {
   return { ...plan, ...(premiums && { premiums }) };
 }
 
-// An index that is about to be rebuilt may lack the field.
+// `ignore_unmapped` is set because an earlier version's index may lack `premiums` until it is rebuilt.
 const nested = (query: Query): Query => ({ nested: { path: 'premiums', query, ignore_unmapped: true } });
 const partOf = (county: string): Query => ({ prefix: { 'premiums.places': `${county}/` } });
 

@@ -57,7 +57,10 @@ function hasPath(given: Schema, [step, ...rest]: readonly string[]): boolean {
   return Object.hasOwn(properties, step) && hasPath(properties[step] ?? {}, rest);
 }
 
-/** Returns the relations whose objects have this `objectType`. Cost shares have two. */
+/**
+ * Returns the relations whose objects have this `objectType`. There can be several: a plan's cost shares and a
+ * service's cost shares have the same type.
+ */
 export const listRelationsOfType = (type: unknown): string[] =>
   [...propertiesByRelation.keys()].filter((relation) => findSchema(relation, 'objectType')?.const === type);
 

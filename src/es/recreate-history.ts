@@ -2,7 +2,7 @@ import type { Search } from './client.ts';
 import { ensureHistory } from './history-index.ts';
 import { refresh } from './refresh.ts';
 
-/** The history may have millions of revisions. */
+/** Copying gets a whole hour, because the history may have millions of revisions. */
 const copyTimeoutMs = 3_600_000;
 
 /**

@@ -2,7 +2,10 @@ import { errors, type estypes } from '@elastic/elasticsearch';
 import type { Search } from './client.ts';
 import { hasFullQueue } from './search-errors.ts';
 
-/** A search that a full queue has rejected on one shard may be canceled on the others. It must not be sent again. */
+/**
+ * Whether a search was canceled, and no node's queue was full. A search that a full queue has rejected on one shard may
+ * be canceled on the others. Sending that search again would add to the overload.
+ */
 const isOnlyCanceled = (failures: unknown) =>
   JSON.stringify(failures ?? '').includes('"type":"task_cancelled_exception"') && !hasFullQueue(failures);
 

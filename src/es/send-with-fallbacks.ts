@@ -88,7 +88,10 @@ function requireIsolation({ names }: Search, request: estypes.SearchRequest, { o
   if (kind !== 'user') requireCallersFilter(request, (org) => kind === 'visitor' || org === owner);
 }
 
-/** Replaces joins by join tokens where possible, because those filter faster, and then by nested copies of benefits. */
+/**
+ * Replaces joins by queries on what a plan's own document repeats of its children. Tokens (`joins/tokens.ts`) are tried
+ * first, because they filter faster, and then nested copies of benefits (`joins/benefit-copies.ts`).
+ */
 function avoidJoins(
   request: estypes.SearchRequest,
   has: (group: FieldGroup) => boolean,

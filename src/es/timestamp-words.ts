@@ -6,7 +6,10 @@ import type { Query } from './client.ts';
 import { toEntryField } from './entries.ts';
 import { currentForms } from './entry-forms.ts';
 
-/** Matches the entries with only dates and timestamps. In a mixed list, the index cannot tell which value has a word. */
+/**
+ * Matches the entries (nested documents, one for each custom field) whose values are all dates or timestamps. A list
+ * that mixes them with texts is not matched, because the index cannot tell which of its values a word came from.
+ */
 export const hasOnlyInstants: Query = {
   bool: { filter: [{ term: { [toEntryField('types')]: 'date' } }], must_not: [currentForms.lacks('date')] },
 };

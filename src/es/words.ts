@@ -23,7 +23,7 @@ function listNames({ planName = '', issuer = '', planType, metalLevel = '', stat
 
 /**
  * Returns the forms in which people type a plan's ID: whole, without the organization that an imported ID begins with,
- * and as a HIOS ID without its hyphen, as insurance cards print it.
+ * and as a HIOS ID (the plan's federal ID) without its hyphen, as insurance cards print it.
  */
 function listIds({ objectId, _org, attributes = {} }: Plan): string[] {
   const own = objectId.slice(objectId.startsWith(`${_org}:`) ? _org.length + 1 : objectId.indexOf(':') + 1);

@@ -1,4 +1,7 @@
-/** Reads `Accept-Encoding` (RFC 9110 §12.5.3). A client that sends none may not be able to unpack anything. */
+/**
+ * Whether `Accept-Encoding` (RFC 9110 §12.5.3) asks for gzip. Without the header, the result is false, because such a
+ * client may not be able to decompress anything.
+ */
 export function acceptsGzip(acceptEncoding = ''): boolean {
   const qualities = new Map(
     acceptEncoding.split(',').map((element) => {

@@ -14,7 +14,7 @@ export async function delay(ms: number, signal: AbortSignal): Promise<void> {
  * periodic checks of an idle process wake it at the same time, and ioredis sends their commands together.
  */
 export function untilNext(ms: number, signal: AbortSignal): Promise<void> {
-  // A timer may fire a moment early.
+  // Add a millisecond, because a timer may fire a moment early.
   return delay(Math.ceil(ms - (performance.now() % ms)) + 1, signal);
 }
 

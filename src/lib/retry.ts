@@ -60,8 +60,8 @@ export async function retryUntilShutdown<T>(
 }
 
 /**
- * Rejects once `signal` is aborted, because an attempt against a failing engine can take long. Another process repeats
- * its effect, if it has any.
+ * Rejects once `signal` is aborted, because an attempt against a failing engine can take long. The attempt can be
+ * abandoned, because another process takes over the work.
  */
 async function rejectOnAbort<T>(signal: AbortSignal, attempt: Promise<T>): Promise<T> {
   const { promise, reject } = Promise.withResolvers<never>();

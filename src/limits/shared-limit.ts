@@ -37,8 +37,8 @@ export interface Bounds {
  * A caller is a result of `ownerOf`.
  *
  * One person can appear as many anonymous callers. So together they get no more than one organization, and at most a
- * quarter of the total. Each of them gets half of that, but only an eighth once half is in use, so that two cannot lock
- * out the rest.
+ * quarter of the total. One anonymous caller may hold half of that anonymous share. Once half of the share is in use,
+ * each may take only up to an eighth of it. Otherwise, two anonymous callers could lock out all others.
  */
 export class SharedLimit {
   readonly bounds: Bounds;

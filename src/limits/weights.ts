@@ -9,8 +9,8 @@ const requestMs = 5;
 const toSurcharge = (ms: number): number => Math.max(Math.round(ms / requestMs) - 1, 0);
 
 /**
- * The surcharge for each part of a market's data that must be loaded into memory. A county's plans take longest, and
- * the other parts far less.
+ * The surcharge for each time that a request must load insurance data into memory. A county's plans take longest to
+ * load, and other data far less.
  */
 export const loadSurcharge = 10;
 

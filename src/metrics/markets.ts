@@ -2,7 +2,7 @@ import type { Metrics } from './metrics.ts';
 
 type MarketFigures = Readonly<Record<'bytes' | 'maxBytes' | 'loads' | 'evictions', number>>;
 
-/** Registers the metrics of the markets in an API process's memory. */
+/** Registers the metrics of an API process's cache of markets. A market is the plans of one state and plan year. */
 export function measureMarkets(metrics: Metrics, markets: MarketFigures): void {
   metrics.gauge('planbase_market_bytes', 'Size of the markets in memory.', () => markets.bytes);
   metrics.gauge(

@@ -1,7 +1,7 @@
 import { longSeconds, shortSeconds, sizes } from './buckets.ts';
 import type { Metrics } from './metrics.ts';
 
-/** Measures the loop of a consumer. */
+/** Measures the loop of a consumer, which writes changes of plans to a projection, such as the search index. */
 export type ProjectionMeter = ReturnType<typeof measureProjection>;
 
 /**

@@ -37,7 +37,7 @@ export function measureRelay(metrics: Metrics, nowMs: () => number) {
     },
     /** Changes were taken over from another relay. */
     recordTakeover: (count: number) => takenOver.add(count),
-    /** Entries were removed from the stream. */
+    /** Counts old entries that were removed from the Redis stream of changes. */
     recordTrimmed: (entries: number) => trims.add(entries),
   };
 }

@@ -39,7 +39,7 @@ export function measureSearch(metrics: Metrics) {
     },
     /** Counts indexed plans that a consumer claimed directly from Redis, without a message. */
     recordBackfilled: (plans: number) => backfilled.add(plans),
-    /** Counts plans that were claimed because they were overdue. */
+    /** Counts plans that a consumer claimed from Redis because they had waited too long to be indexed. */
     recordOverdue: (plans: number) => overdue.add(plans),
   };
 }

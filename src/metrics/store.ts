@@ -25,7 +25,7 @@ export function measureCommits(metrics: Metrics) {
   };
 }
 
-/** Counts entries of the stream that a reader of this process has skipped. */
+/** Counts malformed entries in the Redis stream of changes that a reader of this process has skipped. */
 export type UnreadableMeter = ReturnType<typeof measureRedis>;
 
 /** Measures whether the process is connected to Redis, and counts unreadable entries. */

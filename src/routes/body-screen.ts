@@ -15,7 +15,8 @@ const names = new Map<unknown, string>(Object.entries(checks).map(([name, check]
  */
 export class BodyScreen {
   /**
-   * A body waits in its owner's queue first, so each owner has at most one in the common queue, and owners take turns.
+   * A body first waits in the queue of its owner, such as an organization, and then in the common queue for the thread.
+   * So each owner has at most one body in the common queue, and owners take turns.
    */
   readonly #own = new Turns(1);
   readonly #common = new Turns(1);

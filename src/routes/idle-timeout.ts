@@ -1,7 +1,8 @@
 /**
- * Controls the time-out after which the server closes an idle connection. It would also cut off a request that is
- * waiting, and a stream whose client pauses. So it is suspended while a request is answered, because all parts of that
- * have their own deadlines, and restored with the answer or the end of its stream.
+ * Controls the time-out after which the server closes an idle connection. A connection also looks idle while its
+ * request waits for a slow handler, or while the client of a streamed response pauses. So the time-out is suspended
+ * when a request begins. That is safe, because each step of handling a request has its own deadline. The time-out is
+ * restored when the response is written, or when its stream ends.
  */
 export interface IdleTimeout {
   /** Suspends the time-out of the request's connection. */
@@ -15,8 +16,8 @@ export interface IdleTimeout {
 type Chunk = Uint8Array<ArrayBuffer>;
 
 /**
- * Wraps a body so that the time-out of its connection is suspended until the body ends or its client stalls, and again
- * when a stalled client continues to read. Preserves backpressure.
+ * Wraps a streamed response body, and restores the connection's time-out when the body ends. The time-out is also
+ * restored if the client reads nothing for `stalledMs`, and suspended again if it resumes. Preserves backpressure.
  */
 export function holdingTimeout(
   body: ReadableStream<Chunk>,

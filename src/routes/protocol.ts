@@ -192,7 +192,8 @@ export function bindHandlers<
 >(handlers: Handlers, context: Context) {
   return (id: keyof Handlers & string) =>
     ({ call, set }: RouteContext): Payload | Promise<Payload> => {
-      // Otherwise, Bun keeps up to 1 MiB of a body that nobody reads until the answer.
+      // Discard a DELETE's body that no handler will read. Bun would otherwise keep up to 1 MiB of it in memory until
+      // the request is answered.
       if (call.method === 'DELETE' && call.mediaType === undefined)
         call.request.body?.cancel().catch(() => {});
       // The cast is safe, because the route's hooks and the handler's types are generated from the same contract.

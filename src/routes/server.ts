@@ -117,7 +117,8 @@ export function createServer<Context>({
       if (code === 'NOT_FOUND') {
         const sent = withValidHost(request.url);
         const url = plainUrl(sent);
-        // Decode only once: `%%31%31` would decode to `%11`, and that again.
+        // Route the decoded URL only if decoding it again changes nothing. Otherwise, a URL could be decoded twice:
+        // `%%34%31` would become `%41`, and then `A`.
         if (url !== sent && plainUrl(url) === url) return routeAs(url, request);
         const { origin, pathname, search } = new URL(url);
         // Elastic's clients ping their address with a slash at its end, which no path of a contract should have.

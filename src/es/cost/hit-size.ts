@@ -22,7 +22,7 @@ const longTextCharacters = 20_000;
 /** Unlike a name, a long text may have control characters, each of which takes six bytes in JSON. */
 const longTextBytes = 6 * longTextCharacters;
 
-/** A document has at most one name: `name` or `planName`. */
+/** The maximum length of a name. A document has at most one name field: `name` or `planName`. */
 const nameCharacters = 1_000;
 const nameBytes = 4 * nameCharacters;
 /** All other fields of a document together, which are ids, labels and numbers. */

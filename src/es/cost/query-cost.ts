@@ -102,7 +102,8 @@ const costByKind: ClauseTable<ClauseKind, number, Cost[]> = {
   terms: ofValues,
   ids: ofValues,
   range: ({ joinTokens = {} }) => {
-    // A range of join tokens, unlike one of numbers, is compiled to an automaton.
+    // Join tokens are texts that encode the values of a plan's children (see `joins/tokens.ts`). Lucene compiles a
+    // range of texts to an automaton. A range of numbers needs none, and so adds no cost.
     const [lower, upper] = Object.values(joinTokens);
     return lower === undefined ? [] : [{ compiled: measureRange(lower, upper) }];
   },

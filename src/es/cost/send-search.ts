@@ -8,8 +8,8 @@ import { measureByTrial, toTrial } from './trial-search.ts';
 import { untilEnded } from './until-ended.ts';
 
 /**
- * A fast search of up to this size does not wait for a turn. A node has only a few search threads, which already limits
- * how many such searches hold memory at once.
+ * A fast search of up to this size is sent at once, without reserving any of the memory budget that costly searches
+ * share. A node has only a few search threads, which already limits how many such searches hold memory at once.
  */
 const smallBytes = 8_000_000;
 /**

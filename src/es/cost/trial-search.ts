@@ -43,7 +43,7 @@ function toCount(aggregation: Aggregation): Aggregation {
 
 /**
  * Returns the bytes that a search needs. Asks one shard after another, because each chooses its own buckets. Throws
- * `Failure('unavailable')` if one misses documents, which would make the search look smaller than it is.
+ * `Failure('unavailable')` if a shard fails or times out, which would make the search look smaller than it is.
  */
 export async function measureByTrial(
   search: Search,

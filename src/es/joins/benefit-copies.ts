@@ -1,6 +1,7 @@
 /**
- * A join in an aggregation visits every child in the index, and a sort cannot join at all. So a plan's document has a
- * nested document for each benefit, with its numbers, booleans, and keywords. Lucene keeps those right beside the plan.
+ * Benefits are child documents of their plan, which searches reach by a join. A join in an aggregation visits every
+ * child in the index, and a sort cannot join at all. So a plan's document has a nested document for each benefit, with
+ * its numbers, booleans, and keywords. Lucene keeps those right beside the plan.
  */
 import type { estypes } from '@elastic/elasticsearch';
 import type { FieldValue, IndexedNode } from '../../plan/document/tree.ts';

@@ -11,7 +11,8 @@ import { listRequired, readCondition, readOnlyValue, readOrg } from './read-clau
 import { Translation } from './translation.ts';
 
 /**
- * Rewrites a search for an index in which every plan has its join tokens (see `tokens.ts`).
+ * Rewrites a search for an index in which every plan has its join tokens: terms in the plan's own document that list
+ * the values of its children (see `tokens.ts`).
  *
  * @param hasAmounts tells whether queries can read the copies of `own-amounts.ts`; only asked if they would help
  */

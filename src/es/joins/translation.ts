@@ -1,6 +1,6 @@
 /**
- * Translates a `has_child` of plans into a search for their join tokens (see `tokens.ts`). Each step returns undefined
- * if tokens cannot express its clause.
+ * Translates a `has_child` of plans into a search for their join tokens: terms in a plan's own document that list the
+ * values of its children (see `tokens.ts`). Each step returns undefined if tokens cannot express its clause.
  *
  * No result contains `match_all` or `match_none`. Elasticsearch would simplify the clauses around those, and drop their
  * inner hits.
@@ -80,7 +80,8 @@ export class Translation {
       if (condition) return this.#ofCondition(subject, condition);
       if (first.has_child && code === undefined) return this.ofJoin(first.has_child, relation);
     }
-    // Tokens do not say which object they come from, so several conditions need a subject that is only one object.
+    // Tokens do not say which object they come from, so two conditions could be met by two different objects. Several
+    // conditions can therefore be translated only if the relation or the code identifies a single object.
     if (!isOnlyChild(relation)) {
       if (code === undefined) return undefined;
       this.needsUniqueCodes = true;

@@ -90,7 +90,10 @@ const highlight = {
   fields: { name: { number_of_fragments: 0 } },
 };
 
-/** Matches parents of documents that match. An index that is about to be rebuilt may lack their type. */
+/**
+ * Matches parents of documents that match. `ignore_unmapped` is set because an earlier version's index may lack the
+ * child type until it is rebuilt.
+ */
 export function hasChild(
   type: string,
   query: Query,

@@ -9,7 +9,10 @@ interface CountyFilter {
   readonly planYear: number | undefined;
   /** The last id of the page before. */
   readonly after: string | undefined;
-  /** The codes of the plan variants, such as `04`, for which the results have `isMarked` set. */
+  /**
+   * The codes of the plan variants, such as `04`, for which the results have `isMarked` set. A variant is one version
+   * of a marketplace plan, such as one with reduced cost sharing.
+   */
   readonly marked: readonly string[];
 }
 

@@ -4,8 +4,9 @@ import type { Query } from '../client.ts';
 import { listAttributes } from '../documents.ts';
 
 /**
- * Matches the variants of a CMS plan besides the standard one on the exchange (01): off it (00), and for people with low
- * incomes (02 to 06). Plans of earlier imports have the two digits only at the end of their CMS id.
+ * CMS, the agency behind HealthCare.gov, publishes each plan in several versions, called variants. The standard variant
+ * (01) is sold on the exchange. This matches the others: the one sold off the exchange (00), and those with reduced
+ * cost sharing (02 to 06). Plans of earlier imports have the two digits only at the end of `hiosPlanId`.
  */
 const pattern = /^(variant:|hiosPlanId:.*-)0[02-6]$/s;
 

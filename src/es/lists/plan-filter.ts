@@ -41,7 +41,7 @@ export interface PlanFilter extends ServiceFilter {
   readonly customWords?: CustomWords | undefined;
   /** A sort by a custom field, which replaces the list's order. */
   readonly customSort?: SortClause | undefined;
-  /** Only the standard variant of each CMS plan, and all other plans. */
+  /** Leaves out the off-exchange and reduced-cost versions of marketplace plans. See `other-variants.ts`. */
   readonly variant?: 'standard' | undefined;
   /** A day on which the plan is valid, as yyyy-MM-dd. */
   readonly validOn?: string | undefined;

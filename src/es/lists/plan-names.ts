@@ -113,14 +113,17 @@ export function hasWholeId(text: string): Query {
     : anyOf([{ term: { ids: id } }, { prefix: { ids: `${id}:` } }]);
 }
 
-/** Like `hasWholeId`, but a hyphen may follow, too, because a CMS plan's ID continues with a variant such as `-01`. */
+/**
+ * Like `hasWholeId`, but a hyphen may follow, too, because a marketplace plan's ID continues with a suffix such as
+ * `-01`, which tells the plan's versions apart.
+ */
 const hasId = (id: string): Query[] => [hasWholeId(id), { prefix: { ids: `${id}-` } }];
 
 export const hasWholeName = (text: string): Query => ({ term: { 'planName.sort': text.trim() } });
 
 /**
- * Scores each plan by the best way in which it has a text. The scores are constants: statistics of the index would
- * reveal other organizations' plans, and change the scores that cursors hold.
+ * Scores each plan by how closely it matches a text, from the beginnings of words up to its exact ID. The scores are
+ * constants: statistics of the index would reveal other organizations' plans, and change the scores that cursors hold.
  */
 export function scoreByText(text: string): Query {
   const words = splitWords(text)

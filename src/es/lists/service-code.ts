@@ -5,9 +5,9 @@ import type { PlanFilter } from './plan-filter.ts';
 import type { ServiceKind } from './service-filter.ts';
 
 /**
- * Sets `isServiceCode` if no object has the filter's `service` as its ID. IDs have no join tokens (see
- * `joins/tokens.ts`), and this small search costs much less than the joins that would look for one. Throws like
- * `readHits`.
+ * A filter's `service` can be an object's ID or a benefit's code. This sets `isServiceCode` if no object has that ID.
+ * The list can then skip the joins that would look for the ID, which cost much more than this small search. Those joins
+ * cannot be optimized away, because `joins/tokens.ts` leaves out IDs. Throws like `readHits`.
  */
 export async function withServiceKind(
   search: Search,

@@ -33,7 +33,10 @@ export function hasService(filter: ServiceFilter): boolean {
   return [...selectedService(filter), ...selectedShares(filter)].length > 0;
 }
 
-/** Returns the conditions on one benefit. Only a fixed amount is a copay. */
+/**
+ * Returns the conditions on one benefit. A filter on the copay excludes benefits that have coinsurance (a percentage of
+ * the bill), because their price is not a fixed amount.
+ */
 export function selectedBenefit(filter: ServiceFilter & ServiceKind): Query[] {
   const { serviceName, serviceCopayMin, serviceCopayMax } = filter;
   const copay = range('copay', serviceCopayMin, serviceCopayMax);

@@ -9,7 +9,10 @@ interface StateFilter {
   /** The state's two-digit FIPS code, with which the codes of its counties begin. */
   readonly fips: string;
   readonly planYear: number;
-  /** Plans that state one of these variants are left out. */
+  /**
+   * Plans that state one of these variants are left out. A variant is one version of a marketplace plan, such as `04`,
+   * which has reduced cost sharing.
+   */
   readonly unwantedVariants: readonly string[];
 }
 

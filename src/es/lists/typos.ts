@@ -18,8 +18,9 @@ const maxCandidates = 5;
 type Names = Readonly<Record<string, string | readonly string[]>>;
 
 /**
- * Returns the text with each word that no plan or service has replaced by a similar one. Returns undefined if it has no
- * such words, or if nothing has similar ones together with the rest. Throws like `readHits`.
+ * Returns the text with its typos corrected. A word counts as a typo if no plan or service has it. Returns undefined if
+ * there are no typos, or if no plan or service has both a similar word for each typo and the text's other words. Throws
+ * like `readHits`.
  *
  * @param custom if set, a word in a custom field is no typo
  */

@@ -1,4 +1,7 @@
-/** Tells the typed beginning of a name from a negation or a bound: `nor sta` is "North Star", and `pre sil` "Premier Silver". */
+/**
+ * An unfinished word in a search text can look like a negation ("nor") or a bound ("pre"). These functions detect when
+ * it is the beginning of a name instead: `nor sta` for "North Star", or `pre sil` for "Premier Silver".
+ */
 import { fold } from '../lists/clauses.ts';
 import { emptyWords, negation } from './everyday-words.ts';
 import { matchRuns, toParts, type Vocabulary, type Word } from './phrase.ts';

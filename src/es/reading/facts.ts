@@ -7,6 +7,7 @@ type Fact = readonly [pattern: string, filter: string, value: string, label?: st
 
 const hsa =
   '(?:hsas?|hdhps?|health savings(?: accounts?)?|high deductible)(?: eligible| qualified| compatible)?';
+/** Matches names such as "Silver 87" or "CSR 87": a silver plan with a cost-sharing reduction for low incomes. */
 const reduction = (percent: number) =>
   `(?:silver (?:csr )?|csr ?|av )${percent}(?: csr| av)?|${percent} (?:csr|av|silver)`;
 
@@ -43,7 +44,10 @@ const facts: readonly Fact[] = [
   [reduction(94), 'attribute', 'variant:06', 'Silver 94'],
 ];
 
-/** Values that are assumed for a plan that states nothing else. If no plan states them, they become no filter. */
+/**
+ * The individual market and the on-exchange version (`variant:01`) are assumed for a plan that states nothing else. If
+ * no plan states such a value, it does not become a filter, because that filter would find nothing.
+ */
 const assumed = ['Individual', 'variant:01'];
 
 export const factAttributes = facts.flatMap(([, filter, value]) => (filter === 'attribute' ? [value] : []));

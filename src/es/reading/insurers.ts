@@ -84,7 +84,10 @@ function describe(name: string) {
 
 const listBeginnings = (keys: readonly string[]) => keys.map((_, at) => keys.slice(0, at + 1).join(''));
 
-/** University of Utah Health Plans is UUHP, UOUHP, and U of U. Two letters must stand for the whole name. */
+/**
+ * Lists the initials by which people may type a name. University of Utah Health Plans is UUHP, UOUHP, or U of U.
+ * Initials of only the first words need at least three letters, and those of the whole name at least two.
+ */
 function listInitials(keys: readonly string[]): string[] {
   return [0, 1, Infinity].flatMap((ofSmallWord) => {
     const letters = keys.map((key) => key.slice(0, /^(?:of|and|the|from)$/.test(key) ? ofSmallWord : 1));

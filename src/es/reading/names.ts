@@ -12,7 +12,8 @@ import {
 } from './phrase.ts';
 
 /**
- * Finds whole names of plans, and two words that a name has as one.
+ * Finds consecutive words of the text that spell a plan's whole name. Also finds two typed words that a plan's name
+ * writes as one word: "blue care" is searched for as "bluecare" if a plan is named "BlueCare Gold".
  *
  * @param issuers the insurers that the text names, if any
  */
@@ -52,8 +53,9 @@ export function readSingleWords(
   };
   const toName = ({ typed }: Word) => {
     const usual = abbreviations.get(typed.toLowerCase()) ?? typed;
-    // Keep a typed spelling that names have, unless the usual one finds it as a prefix: "standard" finds Standardized,
-    // but not Std.
+    // A word is normally searched for in its usual spelling: "std" as "standard". But if some name contains "Std", that
+    // search would miss it, so the typed word is kept. "Standardized" is always replaced, because words match as
+    // prefixes, and so "standard" still finds it.
     return known.has(typed) && !typed.toLowerCase().startsWith(usual) ? typed : usual;
   };
   return words.map((word, at) => ({

@@ -90,7 +90,8 @@ function listNegated(
     negated.push(next);
     last = next;
   }
-  // `-"gold hmo"` and "not (gold hmo)" exclude only the plans that are both.
+  // `-"gold hmo"` and "not (gold hmo)" exclude only the plans that are both. No filter can express that, so such a
+  // negation is skipped.
   const isInsideGroup =
     /["“([]/.test(lead) && last.end < words.length && !/["”)\]]/.test(quote(last.end - 1, last.end + 1));
   return isClear && !isInsideGroup ? negated : [];

@@ -54,7 +54,10 @@ export interface Meaning extends Run {
 export interface Vocabulary {
   /** Whether the whole text is a plan's ID or name. */
   readonly isWhole: boolean;
-  /** The words of the text, as typed, that are in the name of a plan or a service, or that begin a HIOS ID. */
+  /**
+   * The words of the text, as typed, that are in the name of a plan or a service, or that begin a HIOS ID (a plan's
+   * federal ID).
+   */
   readonly known: ReadonlySet<string>;
   /** If custom fields are searched, too: whether one has the whole text, and the typed words that any has. */
   readonly isCustomValue?: boolean;

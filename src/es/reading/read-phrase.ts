@@ -1,8 +1,8 @@
 /**
  * Reads a text from a search box as filters and a name. Each finder proposes meanings for runs of words, and where they
- * overlap, the longest wins: "Utah County" and "University of Utah" over "Utah". A word that means nothing known stays in
- * the name, so that it finds nothing rather than everything. A negation, a span, or a bound that is left over
- * would turn the meaning of the other words around, so the text then finds nothing at all.
+ * overlap, the longest wins: "Utah County" and "University of Utah" over "Utah". An unrecognized word is searched for
+ * in names. If it were dropped, nonsense would find every plan. If a word such as "not" or "under" becomes part of no
+ * filter, the text finds nothing at all. Ignoring that word could return the opposite of what was asked for.
  */
 
 import { applyAllowed } from './allowed-values.ts';

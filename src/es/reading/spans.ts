@@ -1,4 +1,7 @@
-/** Spans and bounds of metal levels and years: `bronze to gold`, `silver and up`, `before 2027`. */
+/**
+ * Finds ranges of years and of metal levels (the coverage tiers of health plans) in a search text: `bronze to gold`,
+ * `silver and up`, `before 2027`.
+ */
 import { amount } from './amounts.ts';
 import { type Meaning, matchRuns, type Run, type Vocabulary } from './phrase.ts';
 
@@ -24,7 +27,10 @@ interface Bound {
  * In "gold and under $2,000" and "gold and after 2025", "under" and "after" belong to what follows, and not to "gold".
  */
 const noAmountFollows = String.raw`(?! ${amount}(?!\S))`;
-/** "Gold and lower premiums" wishes for low premiums, but "gold and lower, deductible under 500" bounds the level. */
+/**
+ * Things that "lower" or "better" can describe instead of a metal level. "Gold and lower premiums" asks for gold plans
+ * with low premiums. But "gold and lower, deductible under 500" asks for the levels up to gold.
+ */
 const wished =
   '(?:cost|price|premium|rate|deductible|copay|benefit|network)s?|priced|monthly|out of pocket|oop|coverage';
 const noWishFollows = String.raw`(?! than| (?:${wished})(?!\S)(?!(?: \S{1,12}){0,3} ${amount}(?!\S)))`;

@@ -1,6 +1,7 @@
 /**
- * Finds the words that negate, span, or bound, but have become part of no filter. It is not enough to search for them in
- * names: a search drops signs, completes "no" to "North", and finds "no vision" in "No Deductible + Vision".
+ * Finds words such as "not", "between", and "under" in a search text that have become part of no filter. It is not
+ * enough to search for them in names: a search drops signs, completes "no" to "North", and finds "no vision" in "No
+ * Deductible + Vision".
  */
 import { hasTooManyValues } from './allowed-values.ts';
 import { beginsPair, beginsWord, isNorOfName, listNames, withNeighbor } from './beginnings.ts';
@@ -52,7 +53,10 @@ function findSpelledOut(words: readonly Word[]): Run[] {
 
 const isSpelledOut = (word: Word | undefined): boolean => /^\p{L}/u.test(word?.typed ?? '');
 
-/** Returns the runs that were not understood. Each consists of whole meanings. */
+/**
+ * Returns the runs that were not understood. A run is a sequence of consecutive words. None of them cuts through the
+ * words of a parsed filter or name.
+ */
 export function findUnread(
   words: readonly Word[],
   meanings: readonly Meaning[],

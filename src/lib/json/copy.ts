@@ -1,6 +1,7 @@
 /**
  * Copies plain data as `JSON.parse(JSON.stringify(value))` would, in a fraction of the time: the copy has no undefined
- * properties, and shares nothing with the original. Not for objects whose property names come from users.
+ * properties, and shares nothing with the original. Do not use it if property names come from users: one named
+ * `__proto__` would set the copy's prototype.
  */
 export function copyJson(value: unknown): unknown {
   // Adding 0 turns -0 into 0, as `JSON.stringify` does.

@@ -69,9 +69,9 @@ export function withIssuer(contract: ContractDocument, signIn: SignIn | undefine
 }
 
 /**
- * Returns the contract as the page shows it: only with the authorization code flow, because a page cannot keep a client's
- * secret, or with the implicit flow of an issuer that is asked for an ID token. If sign-in is not available, the page asks
- * for a token instead.
+ * Returns the contract as Swagger UI shows it, with a single way to sign in. That is normally the authorization code
+ * flow, because a page cannot keep a client's secret. It is the implicit flow if the authorization URL asks for an ID
+ * token. If sign-in is not available, the page asks the user for a token instead.
  */
 export function contractFor(contract: ContractDocument, signIn: SignIn | undefined): ContractDocument {
   if (signIn === undefined) return mapSchemes(contract, () => ({ type: 'http', scheme: 'bearer' }));
@@ -103,7 +103,8 @@ type Members = Readonly<Record<string, unknown>>;
 
 /**
  * Moves the example of every optional parameter into its description. Swagger UI sends examples as if the user had
- * typed them, but an optional header is usually a condition, which a made-up example does not meet.
+ * typed them, but an optional header is usually a precondition such as `If-Match`. With a made-up value, the request
+ * would fail.
  */
 export function withEmptyOptions<Contract extends object>(contract: Contract): Contract {
   const { components } = contract as Members;

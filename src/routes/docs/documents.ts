@@ -91,7 +91,8 @@ function makeAnswers({ mediaType }: Document): Answers {
 
 /**
  * Creates routes for documents, with the same protocol layer as those of the contract: methods, `Accept` and the log.
- * They ignore the query: the issuer redirects users to the sign-in page with one that its script reads.
+ * They ignore the query: the issuer redirects users to the sign-in page with query parameters that only the page's
+ * script reads.
  */
 export function createDocumentRoutes(documents: readonly Document[], options: ProtocolOptions) {
   const routes = new Elysia({ strictPath: true }).use(protocol(options));
