@@ -26,7 +26,7 @@ export interface Change extends MarketResult {
   /** The market as this run has built it, even if it is held. */
   readonly entry?: MarketEntry | undefined;
   readonly comparison?: Comparison | undefined;
-  /** For a held market: the counties whose published plans no longer agree with the landscape file. */
+  /** For a held market: the counties whose published plans differ from CMS's new list of plans by county. */
   readonly outdated?: readonly string[] | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Compares one state and year with what is published of it. */
+/** Compares the new version of a market (the plans of one state and year) with its published version. */
 
 import { listChanges } from '../../insurance/plan-files/comparison/describe.ts';
 import { fromDeclaration, fromLandscapes } from '../../insurance/plan-files/comparison/evidence.ts';
@@ -15,7 +15,9 @@ import { listGroups, readGroup } from './published-plans.ts';
 
 export interface Figures {
   readonly insurers: number;
-  /** The number of counties that have a benchmark plan, which a tax credit needs. */
+  /**
+   * The number of counties that have a benchmark plan: the silver plan from whose premium tax credits are calculated.
+   */
   readonly credits: number;
   /** The number of insurers that have a drug list. */
   readonly drugLists: number;
@@ -25,7 +27,7 @@ export interface Comparison {
   readonly before: Figures | undefined;
   readonly after: Figures;
   readonly isFictional: boolean;
-  /** Whether the new plans are declared to be the whole market. */
+  /** Whether the new plans are declared to be all that are sold in the market. Otherwise, quotes have no tax credit. */
   readonly isWhole: boolean;
   /** Descriptions of the differences. Empty if the market had no plans, or only fictional ones. */
   readonly changes: readonly string[];
@@ -35,7 +37,7 @@ export interface Comparison {
 
 export const givesWayToNothing = 'its real plans would give way to nothing';
 
-/** @param folder reads the files of both entries */
+/** @param folder reads the files of both `former` and `entry` */
 export async function compareMarket(
   folder: Folder,
   former: MarketEntry | undefined,
@@ -68,7 +70,10 @@ export async function compareMarket(
   };
 }
 
-/** Reports unreadable plans as a loss, because they are still sold. A store would keep them, but a folder would not. */
+/**
+ * Reports published plans that could not be read from the new files. They are still sold, but the folder would lose
+ * them, because publishing replaces a market as a whole.
+ */
 const describeUnreadable = (ids: readonly string[]): string[] =>
   ids.length === 0
     ? []

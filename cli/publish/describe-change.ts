@@ -1,4 +1,4 @@
-/** Says what a run does to a market. */
+/** Describes what a run of `publish` does to a market (the plans of one state and year). */
 
 import type { MarketEntry } from '../../insurance/published/format.ts';
 import { law } from '../../insurance/rules/subsidy/law.ts';
@@ -6,7 +6,7 @@ import { count } from '../../src/lib/count.ts';
 import type { Change } from './choose-markets.ts';
 import type { Comparison } from './compare.ts';
 
-/** Returns a line, and indented ones for the details. */
+/** Returns a summary line, followed by indented lines with the details. */
 export function describeChange(change: Change): string[] {
   const { state, planYear, result, reasons, former, entry, comparison, outdated } = change;
   const name = `${state} ${planYear}`;

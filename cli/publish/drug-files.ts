@@ -38,8 +38,8 @@ export class DrugFiles {
   }
 
   /**
-   * Writes the drug names, and returns their file. If this run has no names, or only the examples, real published names
-   * stay, unless a whole store is published with --remove-missing.
+   * Writes the drug names, and returns their file name. Real names that are already published are kept if this run has
+   * no names, or only the fictional examples. The exception is publishing a whole store with --remove-missing.
    */
   async writeNames(
     files: DataFiles,

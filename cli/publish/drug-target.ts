@@ -3,7 +3,10 @@ import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Edition } from './edition.ts';
 import type { MarketName } from './options.ts';
 
-/** Adds drug data to an edition: for its own plans, and for those that stay in the folder. */
+/**
+ * Lets the import of drug data write into an edition (the content of one run of `publish`). It accepts drug lists for
+ * the edition's own plans, and for published plans that the edition does not replace.
+ */
 export function toDrugTarget(edition: Edition, previous: Folder | undefined): DrugTarget {
   const isSame = (a: MarketName) => (b: MarketName) => a.state === b.state && a.planYear === b.planYear;
   return {
@@ -19,7 +22,7 @@ export function toDrugTarget(edition: Edition, previous: Folder | undefined): Dr
     async readLists(insurer) {
       const index = previous?.contents.markets.find(isSame(insurer))?.drugLists;
       const file = index === undefined ? undefined : (await previous?.read(index))?.[insurer.issuerId];
-      // New lists must be able to replace a damaged file.
+      // Treat a damaged file as missing instead of throwing, so that new lists can replace it.
       return file === undefined ? undefined : await previous?.read(file).catch(() => undefined);
     },
     async readNames() {

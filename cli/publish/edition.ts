@@ -1,4 +1,8 @@
-/** What one run of `publish` puts into a folder. */
+/**
+ * An edition is what one run of `publish` puts into a folder. It is organized by market: a state and plan year. Besides
+ * plans, a market can have a declaration, with data such as ZIP codes and the crosswalk, which maps last year's plans
+ * to their successors.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Landscape } from '../../insurance/plan-files/landscape/landscape.ts';
@@ -24,11 +28,11 @@ const credits = ['ZIP codes and cities: GeoNames (geonames.org), CC BY 4.0.', 'C
 
 export const toKey = ({ state, planYear }: MarketName): string => `${state} ${planYear}`;
 
-/** By state, and the newest year first. */
+/** Sorts by state, and then with the newest year first. */
 export const byMarket = (a: MarketName, b: MarketName): number =>
   a.state.localeCompare(b.state) || b.planYear - a.planYear;
 
-/** Compares an entry as it would be read back, without undefined properties. */
+/** Compares two entries of the table of contents. `built` goes through JSON first, to drop undefined properties. */
 export const isSameEntry = (built: MarketEntry | undefined, published: MarketEntry | undefined): boolean =>
   isDeepStrictEqual(built && JSON.parse(JSON.stringify(built)), published);
 
@@ -80,7 +84,7 @@ export class Edition {
     else this.unplaced.push(plan.objectId);
   }
 
-  /** Like `PATCH /v1/markets/{state}/{planYear}`. */
+  /** Merges `body` into the market's declaration, as `PATCH /v1/markets/{state}/{planYear}` does. */
   declare({ state, planYear }: MarketName, body: MarketDeclaration): void {
     const key = toKey({ state, planYear });
     this.#declared.set(key, { ...this.#declared.get(key), ...body, state, planYear });
@@ -90,9 +94,7 @@ export class Edition {
     return this.#plans.has(state, planYear);
   }
 
-  /**
-   * Discards a market's published data. As with any change, the published version stays if the market would get worse.
-   */
+  /** Marks a market's published data to be discarded. `chooseMarkets` may still keep it, to avoid losing real plans. */
   withdraw(market: MarketName): void {
     this.#withdrawn.add(toKey(market));
   }
@@ -138,9 +140,9 @@ export class Edition {
   }
 
   /**
-   * Returns the manifest that leads to these markets.
+   * Writes the table of contents, and returns the manifest (the folder's root file) that points to it.
    *
-   * @param previous gives the date if nothing has changed
+   * @param previous the published manifest, whose date is kept if the contents have not changed
    */
   async writeContents(
     files: DataFiles,

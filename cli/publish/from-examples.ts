@@ -8,7 +8,7 @@ import { DataFiles } from './data-files.ts';
 import { byMarket, Edition } from './edition.ts';
 import { toMemory, writeManifest } from './target.ts';
 
-/** Adds the fictional market that `up` loads. */
+/** Adds the fictional example plans, the same ones that the `up` command loads. */
 export function addExamples(edition: Edition): void {
   const plans = makeExampleMarket(edition.org);
   for (const plan of plans) edition.addPlan(plan);

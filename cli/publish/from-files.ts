@@ -1,4 +1,7 @@
-/** Reads what `import` reads, and refuses what the API would refuse, without a server. */
+/**
+ * Reads plan files for `publish`, without a server. It takes the same formats as the `import` command, and validates
+ * each plan as the API would.
+ */
 
 import { setImmediate } from 'node:timers/promises';
 import { type Declaration, describeDeclaration, settle } from '../../insurance/plan-files/declarations.ts';
@@ -29,12 +32,12 @@ import { type Edition, type FileFacts, toKey } from './edition.ts';
 import type { MarketName } from './options.ts';
 
 export interface FileOptions extends Reading {
-  /** The markets that are published already. A ZIP code file that comes without plans applies to them. */
+  /** The states and years that are published already. A ZIP code file that comes without plans applies to them. */
   readonly markets: readonly MarketName[];
 }
 
 /**
- * Adds the files to an edition, and prints what is wrong with them. Returns the exit code.
+ * Adds the files to an edition (the content to publish), and prints what is wrong with them. Returns the exit code.
  *
  * @param paths absolute; none for standard input
  */
@@ -70,7 +73,7 @@ export async function addFiles(
       return refusal === undefined;
     },
     declare(declaration, facts) {
-      // An operator's export also declares other organizations' markets, whose plans are refused.
+      // An operator's export covers all organizations. Skip the market data of the others, whose plans are refused.
       if (declaration.market.org !== edition.org) return;
       edition.declare(declaration.market, declaration.body);
       if (facts !== undefined) edition.fileFacts.set(toKey(declaration.market), facts);
@@ -94,8 +97,8 @@ interface Intake {
   /**
    * Returns whether the line is accepted.
    *
-   * @param converted the plan from which the line was made, if it comes from a table. Its variants share their rates,
-   *   which makes checks quicker
+   * @param converted the plan from which the line was made, if it comes from a table. Such plans can share their rate
+   *   objects, so they are quicker to check than plans parsed from lines
    */
   addLine(line: Line, converted?: Plan): Promise<boolean>;
   declare(declaration: Declaration, facts?: FileFacts): void;
@@ -161,8 +164,9 @@ async function readTables(
 }
 
 /**
- * Returns undefined unless the declaration has `sources`. Landscape files are included only if the market was checked
- * against them, because they may be for another year.
+ * Returns what the files show about a market besides its plans; undefined unless the declaration has `sources`.
+ * Landscape files are CMS's lists of plans by county. They may be for another year, so they are included only if this
+ * market was checked against them.
  */
 function toFacts(
   { body: { sources } }: Declaration,

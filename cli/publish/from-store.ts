@@ -8,7 +8,10 @@ import { PlanChecks } from '../import/plan-checks.ts';
 import type { Edition } from './edition.ts';
 import { readSnapshot } from './snapshot.ts';
 
-/** Adds the current plans of the edition's organization, what it has declared, and its drug data. Throws an ExplainedError. */
+/**
+ * Reads one organization's data from the API into an edition (the content to publish): its plans, its drug data, and
+ * what it has declared about each state and year, such as ZIP codes. Throws an ExplainedError.
+ */
 export async function addStore(edition: Edition, api: Api, signal: AbortSignal): Promise<void> {
   const { org } = edition;
   const checks = new PlanChecks(undefined);

@@ -1,4 +1,7 @@
-/** Writes the files of one state and year. */
+/**
+ * Writes the files of one state and year. A "group" is a set of one insurer's plans that are sold in the same counties.
+ * Its "terms" are what a quote needs of those plans, apart from the rates, which are in a file for each county.
+ */
 import { stateOfCounty } from '../../insurance/places/counties.ts';
 import {
   type CountyFile,
@@ -16,8 +19,9 @@ import type { DataFiles } from './data-files.ts';
 import { type KeptPlan, type PlanGroups, Positions, packPlans, toTerms } from './plan-groups.ts';
 
 /**
- * The number of files of plan terms in a county above which small groups of plans share files. Over HTTP/1.1, a browser
- * downloads six files at a time. Houston has 23 groups, half of them with only a few dental plans.
+ * Each group normally has its own file of terms. If a county has more groups than this, the smallest ones share files,
+ * because over HTTP/1.1, a browser downloads only six at a time. Houston has 23 groups, half of them with only a few
+ * dental plans.
  */
 const maxTermFiles = 12;
 const maxJoinedPlans = 200;
@@ -82,7 +86,7 @@ export async function writeMarket(
   };
 }
 
-/** Distributes a county's groups over files of terms: one file each, but above `maxTermFiles` the smallest share. */
+/** Assigns a county's groups to files of terms. Beyond `maxTermFiles` groups, the smallest groups share files. */
 function toParts(groups: readonly Group[]): (readonly Group[])[] {
   if (groups.length <= maxTermFiles) return groups.map((group) => [group]);
   const bySize = groups.toSorted((a, b) => b.plans.length - a.plans.length);

@@ -1,4 +1,4 @@
-/** What a run may change in a folder, and the flags that say so. */
+/** The options and flags that say what `publish` may change in a folder. A "market" is one state and plan year. */
 
 import type { Manifest, MarketEntry } from '../../insurance/published/format.ts';
 import { UsageError } from '../../src/commands/command.ts';
@@ -23,8 +23,8 @@ export interface PublishOptions {
   /** The day on which the sources were last checked. Without it, the manifest keeps its current value. */
   readonly checked?: Manifest['checked'];
   /**
-   * Returns the record of what was fetched, which `update` repeats. Without it, the folder keeps the record that it
-   * has.
+   * Returns the record of what was fetched. It is saved in the folder, so that the `update` command can repeat the
+   * fetch. Without this option, the folder keeps its current record.
    *
    * @param newer the record that another run has written since this one began, if there is one
    */

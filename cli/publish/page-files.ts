@@ -1,4 +1,4 @@
-/** The plan finder in a published folder: `index.html`, and its scripts in a folder that is named by their content. */
+/** Writes the plan finder web page: `index.html`, and a folder of scripts whose name is the hash of their content. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { toDataPath, toFileName } from '../../insurance/published/format.ts';
@@ -32,7 +32,7 @@ export const nameScripts = async (folder: string): Promise<string> => toFolderNa
 
 const pageMark = 'data-published';
 
-/** Whether `publish` wrote a page: its body has the mark, and it starts the plan finder. */
+/** Whether `publish` wrote this HTML: its `<body>` has the attribute `pageMark`, and it loads the plan finder. */
 export function isOwnPage(html: string): boolean {
   const found = { mark: false, script: false };
   new HTMLRewriter()

@@ -16,7 +16,7 @@ interface Part {
   readonly declared: Record<string, Record<string, readonly string[]>>;
 }
 
-/** @param markets by state, and the newest year first */
+/** @param markets sorted by state, and then with the newest year first */
 export async function writePlaces(
   files: DataFiles,
   markets: readonly MarketEntry[],
@@ -45,7 +45,8 @@ export async function writePlaces(
   }
   const names: Record<string, FileName<PlacesPart>> = {};
   for (const [name, part] of parts) {
-    // Only a search by name ranks counties by their size.
+    // Parts whose names begin with a digit serve ZIP code lookups. They need no county sizes, because only a search by
+    // name ranks counties by size.
     names[name] = await files.write<PlacesPart>({
       ...part,
       countySizes: /^\d/.test(name) ? {} : countySizes,

@@ -36,7 +36,10 @@ export class PlanGroups {
   readonly #texts = new Map<string, string>();
   readonly #plans = new Map<string, KeptPlan>();
 
-  /** Replaces a plan with the same ID. Returns false for one that no quote can find, because it has no year or state. */
+  /**
+   * Adds a plan, replacing any with the same ID. Returns false, and skips the plan, if it has no year or state, because
+   * no quote could find it.
+   */
   add(plan: Plan): boolean {
     const { benefits, premiums, ...rest } = withoutCustom(plan);
     const { objectId, planYear, issuer = '' } = plan;

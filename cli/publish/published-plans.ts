@@ -1,4 +1,4 @@
-/** Reads the plans of a market in a folder, one file at a time. */
+/** Reads the plans of a market (a state and year) from a published folder, one file at a time. */
 
 import { isReal } from '../../insurance/plan-files/comparison/market-change.ts';
 import type { Folder } from '../../insurance/published/folder.ts';

@@ -1,6 +1,7 @@
 /**
- * When a market's update is held back, its published plans stay. This checks them against the new landscape file (CMS's
- * list of plans by county), so that quotes do not claim an agreement that no longer holds.
+ * When the update of a market (a state and year) is held back, its old plans stay published. The market's index file
+ * may record that they agree with the landscape file, CMS's list of plans by county. This module checks them against
+ * the new landscape file, so that quotes do not claim an agreement that no longer holds.
  */
 import { findCheck } from '../../insurance/plan-files/comparison/evidence.ts';
 import { checkMarkets } from '../../insurance/plan-files/landscape/check.ts';
@@ -11,7 +12,7 @@ import type { MarketEntry, MarketIndex } from '../../insurance/published/format.
 import { unlessDamaged } from './data-files.ts';
 import { readPlans } from './published-plans.ts';
 
-/** Returns the counties that no longer agree, and the index that says so; undefined if there are none. */
+/** Returns the counties that no longer agree, and an updated index that marks them; undefined if there are none. */
 export async function recheck(
   folder: Folder,
   live: MarketEntry,

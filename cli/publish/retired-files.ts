@@ -1,6 +1,6 @@
 /**
- * Files of earlier editions stay for seven days, for pages that are still open. A list in the folder has the day on
- * which each was retired, because a Git checkout loses file times.
+ * A file that the published site no longer uses is "retired." It stays for seven days, because pages that are still
+ * open may request it. The day of retirement is kept in a list, because a Git checkout loses modification times.
  */
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ interface InUse {
   readonly paths: ReadonlySet<string>;
 }
 
-/** Without a readable list, the seven days start again. */
+/** Reads the list of retired files. A missing or damaged list counts as empty, so the seven days start again. */
 async function readDays(target: Target): Promise<Days> {
   try {
     const entries = Object.entries(JSON.parse(new TextDecoder().decode(await target.read(listPath))));

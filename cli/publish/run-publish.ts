@@ -14,11 +14,14 @@ export type { MarketResult };
 export interface Published {
   /** The exit code. */
   readonly code: number;
-  /** By state, and the newest year first. */
+  /** The outcome for each market (a state and year), sorted by state, and then with the newest year first. */
   readonly markets: readonly MarketResult[];
 }
 
-/** Publishes the markets of an edition that do not get worse, and says what changes in each. */
+/**
+ * Publishes the new content in `edition`, and prints what changes in each market. By default, a market that would get
+ * worse, for example by losing an insurer, is "held": it keeps its published version.
+ */
 export async function runPublish(
   site: Site,
   edition: Edition,

@@ -4,7 +4,10 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 /** The paths to serve: only those that `publish` writes, because the folder may have other files, too. */
 const published = /^\/(index\.html|planbase\.json|data\/[a-z]+\.json|page\/[a-z]+\/\w[\w.-]*)$/;
 
-/** A fixed port, because the browser stores a broker's saved clients by origin, which includes the port. */
+/**
+ * The page saves an insurance broker's clients in the browser's storage, which is separate for each port. A fixed port
+ * lets the page find them again.
+ */
 export const defaultPort = 17_470;
 
 /** Serves a published folder to this machine. Throws an ExplainedError if the port is taken. */
@@ -30,7 +33,7 @@ export function serveFolder(folder: string, port = 0): Bun.Server<undefined> {
   }
 }
 
-/** Takes any free port if the usual one is taken, and says what that means. */
+/** Serves on `defaultPort`. If that is taken, uses any free port, and warns that the saved clients will be missing. */
 export function serveOnUsualPort(folder: string): Bun.Server<undefined> {
   try {
     return serveFolder(folder, defaultPort);

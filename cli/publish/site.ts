@@ -1,6 +1,7 @@
 /**
- * A published folder on disk. Data files come first and the manifest last, so that visitors see either the previous site or
- * the new one, wherever a run ends. A run that changes neither the manifest nor the page leaves every file as it is.
+ * A published folder on disk. The manifest is the root file that points to the data files. It is written after them, so
+ * that even if a run is interrupted, visitors see either the previous site or the new one. A run that changes neither
+ * the manifest nor the page leaves every file as it is.
  */
 import { existsSync, statSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
@@ -27,16 +28,20 @@ export interface Site {
   readonly previous: Folder | undefined;
   /** The manifest's record of what was fetched (see `PublishOptions.toRequest`). It is unvalidated file content. */
   readonly request: unknown;
-  /** Publishes the markets that do not get worse, and returns what became of each. Throws an ExplainedError. */
+  /**
+   * Publishes each market (a state and year), and returns the outcomes. By default, a market that would get worse, for
+   * example by losing an insurer, is held back. Throws an ExplainedError.
+   */
   publish(edition: Edition, options?: PublishOptions): Promise<readonly Change[]>;
   /** Rewrites the page of a published folder, and reads no plans. Throws an ExplainedError. */
   publishPage(): Promise<void>;
 }
 
 /**
- * Changes nothing. Throws an ExplainedError if the folder is damaged, or has a page that `publish` did not write.
+ * Opens a folder without changing it. Throws an ExplainedError if it is damaged, or has a page that `publish` did not
+ * write.
  *
- * @param configPath the page's name, logo and so on; without it, those of the previous run stay
+ * @param configPath a file with the page's name, logo, and so on; without it, the previous run's settings stay
  */
 export async function openSite(folder: string, signal: AbortSignal, configPath?: string): Promise<Site> {
   const config = configPath === undefined ? undefined : await readSiteConfig(userPath(configPath));
@@ -57,7 +62,7 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
     );
   }
 
-  /** Writes the page and the manifest, and retires unused files. Without `next`, only the page changes. */
+  /** Writes the page and the manifest, and marks unused files for deletion. Without `next`, only the page changes. */
   async function switchTo(next?: { manifest: Manifest; paths: readonly string[]; isNew: boolean }) {
     const html = await readPage();
     const { contents } = next?.manifest ?? (await openFolder(target.read)).manifest;
@@ -73,7 +78,7 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
   }
 
   async function publish(edition: Edition, options: PublishOptions): Promise<readonly Change[]> {
-    // Another run may have finished while this one was reading its plans.
+    // Read the folder again, because another run may have finished while this one was reading its plans.
     const previous = await openPrevious();
     const files = new DataFiles(target);
     const { markets, changes } = await chooseMarkets(files, previous, edition, options);
@@ -83,7 +88,8 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
       ...options,
       isHeld,
     });
-    // If a store's plans replace a market, forget the recorded fetch, or `update` would overwrite them with CMS's.
+    // The `update` command repeats the download from CMS that the manifest records. If plans from a store replace a
+    // market, drop that record, or `update` would overwrite them.
     const isTakenOver = options.isEverything && changes.some(({ result }) => result === 'replaced');
     const kept = isTakenOver ? undefined : previous?.manifest;
     const { toRequest } = options;
@@ -93,7 +99,7 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
     const request = toRequest === undefined ? kept?.request : toRequest(isNewer ? kept?.request : undefined);
     const written = await edition.writeContents(files, { markets, drugNames }, previous?.manifest);
     const manifest = { ...written, checked, request };
-    // Also finds damage in the markets that are kept, before visitors do.
+    // `list` reads the files that this run did not write, so it also finds damaged ones before visitors do.
     const paths = [...(await files.list(manifest.contents))].map(toDataPath);
     await switchTo({
       manifest,
@@ -122,8 +128,8 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
 }
 
 /**
- * Returns the day of the last check as the page sees it: `checked`, or else `date`. Saving the result as `checked` pins
- * that day, whereas `date` advances whenever any market changes.
+ * Returns the day on which the sources were last checked for updates. Like the page, it falls back to `date`. Because
+ * `date` advances whenever any market changes, save the result as `checked` to keep the day fixed.
  */
 export const findLastCheck = (manifest: Manifest | undefined) => manifest?.checked ?? manifest?.date;
 

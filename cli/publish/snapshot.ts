@@ -1,4 +1,7 @@
-/** Reads an organization's plans and declarations as the store had them at one moment, while others write. */
+/**
+ * Reads a consistent snapshot of an organization's plans and declarations, even while others write. A declaration holds
+ * data about a whole state and year, such as its ZIP codes.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import type { MarketName } from '../../insurance/plan-files/declarations.ts';
@@ -74,7 +77,8 @@ function listMarkets(org: string, plans: readonly PackedPlan[]): MarketName[] {
   const placed = plans.flatMap(({ states, planYear }) =>
     planYear === undefined ? [] : states.map((state) => ({ state, planYear })),
   );
-  // A crosswalk or a list of ZIP codes may have been declared for a year that has no plans yet, or no longer.
+  // Include the neighboring years, because a year that has no plans yet, or no longer, can still have a declaration. It
+  // may list ZIP codes, or map the previous year's plans to their successors.
   const years = [...new Set(placed.flatMap(({ planYear }) => [planYear - 1, planYear, planYear + 1]))].sort();
   const states = [...new Set(placed.map(({ state }) => state))].sort();
   return states.flatMap((state) => years.map((planYear) => ({ org, state, planYear })));

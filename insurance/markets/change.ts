@@ -4,7 +4,7 @@ import type { Rates } from '../rules/rating/premium.ts';
 import { type Sale, toSale } from './sale.ts';
 import type { PlanVersion } from './shared-cards.ts';
 
-/** A write or deletion of a plan, as read from the change stream. */
+/** A write or deletion of a plan, as read from the change stream (the log of all plan writes in Redis). */
 export class Change {
   readonly id: string;
   /** Undefined if the plan is deleted. */
@@ -29,7 +29,10 @@ export class Change {
     this.places = places;
   }
 
-  /** Like `listRatesIn` for the rates of this plan, but one pass over them serves all counties. */
+  /**
+   * Returns those of this plan's `rates` that apply in a county. Unlike `listRatesIn`, it uses precomputed positions
+   * instead of scanning the rates for each county.
+   */
   pickRatesIn(rates: readonly Rates[], county: string): Rates[] {
     return this.#positions.get(county)?.flatMap((at) => rates[at] ?? []) ?? [];
   }

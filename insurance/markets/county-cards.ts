@@ -17,8 +17,12 @@ import { noYear } from './sale.ts';
 import { measureRateCard, type SharedCards, type StoredCard, type StoredRateCard } from './shared-cards.ts';
 
 /**
- * The rate cards (what is needed to quote each plan) of one county and year. It needs no `Entry.plans`, because a
- * changed plan's card in `SharedCards` already names the counties to update.
+ * A cache entry with the rate cards of one county and year. A rate card has what is needed to quote one plan there.
+ * Each variant of a plan has its own card: 01 is the standard one, and the others have reduced cost sharing or are sold
+ * off the exchange.
+ *
+ * The entry need not watch single plans through `Entry.plans`. When a plan changes, its old card in `SharedCards`
+ * already names the counties to update.
  */
 export class CountyCards implements Entry {
   readonly #shared: SharedCards;
@@ -31,7 +35,8 @@ export class CountyCards implements Entry {
   /** Whether a request may hold `#cards`, which then must not change. */
   #isListed = false;
   /**
-   * The cards of variant 01, to prefetch: most quotes price them, and other variants share their rates. Set by `list`.
+   * The cards of variant 01, which `list` collects and loads into the CPU cache. Most quotes price these cards, and the
+   * other variants share their rates.
    */
   #standard: readonly StoredRateCard[] = [];
   #cardBytes = 0;
@@ -106,8 +111,8 @@ export class CountyCards implements Entry {
   }
 
   /**
-   * Defers the rarely quoted variants of plans whose standard variant is loaded. Returns the others, which must be
-   * loaded now, because a quote reports a plan without a standard variant as left out.
+   * Postpones loading the rarely quoted variants of plans whose standard variant is loaded. Returns the remaining IDs,
+   * whose plans have no standard variant here. They must be loaded now, so that a quote can report them as left out.
    */
   #leaveForLater(rare: readonly string[]): string[] {
     const ids = new Map(

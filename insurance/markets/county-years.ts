@@ -3,12 +3,12 @@ import type { Entry, IndexSource, Source } from './entry.ts';
 import { countPlans, findPlans } from './find-plans.ts';
 
 /**
- * The number of plan IDs to track for each year. If all tracked plans leave a year that had more, it is unknown whether
- * the year still has plans, so the entry must be reloaded.
+ * To know that a year still has plans, `CountyYears` tracks up to this many of their IDs. If all tracked plans are
+ * removed from a year that had more, it cannot tell whether any remain, and must be reloaded.
  */
 const maxPlansOfYear = 16;
 
-/** The years for which plans are sold in a county. */
+/** A cache entry with the years for which plans are sold in a county. */
 export class CountyYears implements Entry {
   readonly #county: string;
   /** The year of each tracked plan, by ID. */

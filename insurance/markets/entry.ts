@@ -9,15 +9,19 @@ export interface Engines {
   readonly searchTimeoutMs: number;
 }
 
-/** What a load reads from. */
+/** What a cache entry gets for loading its data. */
 export interface Source extends Engines {
   /** Undefined for the plans of all organizations. */
   readonly org: string | undefined;
   /**
-   * The IDs of the plans that have changed since the load began. `apply` has handled them, so the load must skip them.
+   * The IDs of the plans that have changed since the load began. `Entry.apply` has already handled them, so the load
+   * must skip them.
    */
   readonly changed: Set<string>;
-  /** Remembers where the plans that the index may lack are sold, so that each is read once and not for every county. */
+  /**
+   * Caches where each plan is sold whose latest write may not be in the search index yet. Each such plan is then read
+   * from Redis once, instead of for every county.
+   */
   readonly unindexed: Sales;
   /** Aborted when nobody waits for the load anymore. */
   readonly signal: AbortSignal;
@@ -25,24 +29,32 @@ export interface Source extends Engines {
 
 export type IndexSource = Omit<Source, 'changed' | 'unindexed'>;
 
-/** An entry of the in-memory market cache. It is loaded once, and then kept current from the change stream. */
+/**
+ * An entry of the in-memory cache for quotes, such as the plans of one county and year. It is loaded once, and then
+ * kept current from the change stream, the log of all plan writes in Redis.
+ */
 export interface Entry {
-  /** An estimate of its memory, without shared plan cards; 0 if it is empty. Once loaded, only `apply` changes it. */
+  /**
+   * The entry's estimated memory, without the plan data that it shares with other entries; 0 if it is empty. After the
+   * load, only `apply` changes this number.
+   */
   readonly bytes: number;
   /**
-   * The counties or states to watch. `apply` gets a change if its `places`, or the plan's cached card, has one of them.
+   * The counties or states to watch. `apply` gets the change of a plan that is in one of them now, or whose cached
+   * version was sold in one of the counties.
    */
   readonly places: readonly string[];
   /** The IDs of further plans whose changes `apply` gets, wherever they are sold. */
   readonly plans?: Pick<ReadonlyMap<string, unknown>, 'has' | 'keys'>;
   /** Whether a change has left it unable to answer, so that it must be loaded again. */
   readonly isStale?: boolean;
-  /** Whether its load has left plans for later. It is then replaced by a complete entry, whether or not anyone asks. */
+  /** Whether the load has skipped some plans for now. A complete entry then replaces this one in the background. */
   readonly isPartial?: boolean;
   load(source: Source): Promise<void>;
   /**
-   * Defined only if `load` uses the search index. If the index was damaged then, the entry lacks plans, but never has a
-   * wrong one. Resolves with true if the index has no more plans than the entry, which then need not be loaded again.
+   * Resolves with true if the search index has no more plans than the entry, which then need not be reloaded. Checking
+   * for missing plans is enough: an entry loaded from a damaged index may lack plans, but never has a wrong one.
+   * Defined only if `load` uses the index.
    */
   agreesWithIndex?(source: IndexSource): Promise<boolean>;
   /**

@@ -9,14 +9,17 @@ import type { IndexSource, Source } from './entry.ts';
 import { isSoldIn, noYear, toSale } from './sale.ts';
 import type { PlanVersion } from './shared-cards.ts';
 
-/** The maximum number of plans in a county and year, counting each variant. One search returns no more. */
+/**
+ * The maximum number of plans in a county and year, which is also the most that one search returns. Each variant of a
+ * plan, such as its off-exchange version, counts separately.
+ */
 export const maxCountyPlans = 9_999;
 /**
  * The maximum number of plans in a county across all years. A list request sends their IDs to Elasticsearch, which
  * accepts 65,536 (`index.max_terms_count`).
  */
 export const maxPlansOfAllYears = 60_000;
-/** Bounds the memory that one load takes, whatever the size of the cache. */
+/** The maximum size of the plan data in one cache entry. It bounds the memory of a load, however large the cache is. */
 export const maxCardBytes = 128 * 1024 * 1024;
 /** Plans per read from Redis. A load holds two batches in memory, and blocks the event loop while it parses one. */
 const batchSize = 16;
@@ -37,11 +40,12 @@ export const toBounds = ({ searchTimeoutMs, signal }: IndexSource): PageBounds =
 });
 
 /**
- * Calls `take` with the year of each plan that is sold in a county, apart from those in `source.changed`, and with
- * whether the index knows it to be one of the `rareVariants`.
+ * Calls `take` for each plan that is sold in a county, apart from those in `source.changed`. `isRare` says whether the
+ * search index has it as one of the rarely quoted `rareVariants`.
  *
- * Redis must be asked before the index. A plan that Redis does not list as unindexed is in the index by the time of the
- * search, unless it has changed since, and then the change stream delivers it.
+ * The index lags behind Redis, which lists the plans that are not indexed yet. That list must be read before the
+ * search, or a plan that is indexed in between would be missed. A plan that changes after the list is read reaches the
+ * cache through `Entry.apply`.
  */
 export async function findPlans(
   source: Source,

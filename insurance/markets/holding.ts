@@ -1,3 +1,7 @@
+/**
+ * Caches one organization's data for quotes. An "entry" is one cached item, such as the plans of a county and year.
+ * Entries are kept current from the change stream, the log of all plan writes in Redis.
+ */
 import { setTimeout } from 'node:timers/promises';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { listSoldCounties } from '../rules/document/stated-rates.ts';
@@ -9,9 +13,10 @@ import { SharedCards } from './shared-cards.ts';
 import { Watchers } from './watchers.ts';
 
 /**
- * Damage to the index is repaired without a change in the stream, so an entry that has relied on the index for longer is
- * reviewed when it is next used: compared with the index and, if it lacks something, loaded again. That load finds its
- * cards in memory. The entry answers meanwhile, and also if the index is unavailable.
+ * How long an entry that was loaded from the search index is trusted. The index may have been damaged at the time, and
+ * its repair does not show in the change stream. So the first use after this time starts a "review": the entry is
+ * compared with the index, and reloaded if it lacks plans. The reload reuses the plans that are in memory. The old
+ * entry keeps answering during the review, and also if the index is unavailable.
  */
 const trustIndexMs = 600_000;
 /** The delay before a review starts, so that the request that triggered it can finish first. */
@@ -23,12 +28,13 @@ export const maxUnusedMs = 4 * 86_400_000;
 const protectMs = 600_000;
 const maxAttempts = 3;
 const entryOverheadBytes = 1_024;
-/** Anybody can ask for counties and years without plans, which must not displace those with plans. */
+/** Limits the empty entries. Anybody can ask for counties and years without plans, which would push out useful ones. */
 const maxEmptyEntries = 256;
 
 /**
- * A queue that loads one entry at a time. States have their own, so that no county waits the second or so that a state
- * takes. Declarations have their own because they need only Redis, and must not wait for a hanging index.
+ * Names a queue that loads one entry at a time. Loading a state takes about a second, so states have their own queue,
+ * and do not delay counties. Declarations (uploaded data such as ZIP codes and drug lists) have their own because they
+ * need only Redis, and must not wait for a hanging index.
  */
 export type Lane = 'counties' | 'states' | 'declarations';
 
@@ -36,7 +42,7 @@ export type Lane = 'counties' | 'states' | 'declarations';
 export interface Recipe {
   readonly key: string;
   readonly lane: Lane;
-  /** @param isReview whether it replaces a kept entry, and so must not be partial */
+  /** @param isReview whether the new entry replaces a cached one. It must then load all plans, and postpone none */
   create(isReview: boolean): Entry;
 }
 
@@ -63,8 +69,9 @@ interface Load {
 }
 
 /**
- * The market cache of one organization. Only the `counties` lane uses the shared `cards`, one load at a time, so no
- * load reuses a card from another load that has not caught up with the change stream yet.
+ * The cache of one organization. `cards` holds each plan's data for quoting, shared among counties. Only the `counties`
+ * lane uses it, one load at a time. So no load reuses a card from another load that has not caught up with the change
+ * stream yet.
  */
 export class Holding {
   readonly cards = new SharedCards();

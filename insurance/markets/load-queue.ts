@@ -2,8 +2,8 @@ import { Failure } from '../../src/lib/failure.ts';
 import { disconnected } from '../../src/lib/in-turns.ts';
 
 /**
- * How long a request waits for a load. The first load after a large import can take longer, and the client's retry then
- * continues with the plans not yet read.
+ * How long a request waits for plans to be loaded into the cache. The first load after a large import can take longer.
+ * The request then fails, and the client's retry continues with the plans not yet read.
  */
 const maxWaitMs = 20_000;
 
@@ -35,9 +35,11 @@ class Job<Result> implements Demand {
 /**
  * Runs one load at a time, those of signed-in callers first. Requests for the same key share a load.
  *
- * Every load has a request that waits for it and counts against the limit on concurrent searches, or is the single
- * background check of a cached entry. That bounds the queue. When the last request gives up, a queued load is dropped.
- * A running one is aborted, and that request waits until it has stopped.
+ * The queue needs no size limit. Waiting requests count against the limit on concurrent searches, and each cached entry
+ * adds at most one background check.
+ *
+ * When the last waiting request gives up, a queued load is dropped. A running load is aborted, and that request waits
+ * until it has stopped.
  */
 export class LoadQueue<Result> {
   /** The loads that a request can join, oldest first. */

@@ -1,7 +1,7 @@
 /**
- * Improves CPU cache locality. A county's rate cards are allocated amid the garbage from parsing its plans, so they lie
- * scattered over a large heap. Among many counties, a quote would spend half of its time waiting for memory. Nothing
- * here changes an answer.
+ * Improves CPU cache locality. A rate card holds what is needed to price one plan in one county. The cards are
+ * allocated amid the garbage from parsing plans, so they lie scattered over a large heap. With many counties cached, a
+ * quote would spend half of its time waiting for memory. Nothing here changes an answer.
  */
 import { inGroups } from '../../src/lib/groups.ts';
 import { ageBands } from '../rules/rating/premium.ts';

@@ -1,3 +1,7 @@
+/**
+ * Reads markets through the in-memory cache. A market is the plans of a state and year. Its "declaration" is further
+ * data that the organization has uploaded about it, such as ZIP codes.
+ */
 import { inTurns } from '../../src/lib/in-turns.ts';
 import { loadZipCodes } from '../places/load-zip-codes.ts';
 import type { Markets, Variants } from '../quoting/markets.ts';
@@ -63,7 +67,8 @@ export class MarketReader {
     const key = `cards ${county} ${planYear}`;
     const create = (isReview: boolean) =>
       new CountyCards(holding.cards, county, planYear, isReview ? 'all' : variants);
-    // Retry, because the complete entry may be evicted at once, and another request may load a partial one again.
+    // A partial cache entry lacks rarely quoted plans, so a caller that needs all waits for the complete entry. This is
+    // a loop, because that entry may be evicted at once, and another request may load a partial one again.
     for (let attempt = 0; attempt < maxAttempts; attempt++) {
       const entry = await this.#get(key, 'counties', create);
       if (variants === 'common' || !entry.isPartial) return entry.list();
@@ -126,7 +131,7 @@ export class MarketReader {
   ): Promise<Kind> {
     const { holding, asker, acquireSlot } = this.#deps;
     const { isAnonymous = false } = asker.principal;
-    // The first word of a key determines the kind of its entry.
+    // The casts below are safe, because the first word of a key determines the class of its entry.
     const kept = holding.find(key, isAnonymous);
     if (kept !== undefined) return kept as Kind;
     using _slot = acquireSlot?.(true);

@@ -12,16 +12,18 @@ import { type Asker, MarketReader } from './market-reader.ts';
 import type { PlanVersion } from './shared-cards.ts';
 
 /*
- * The markets that an API process keeps in memory. The "tail" is the process's reader of the change stream.
+ * The markets (plans by place and year) that an API process caches in memory. The change stream is the log of all plan
+ * writes in Redis, and the "tail" is this process's reader of it.
  *
- * Every entry shows the plans as they were at the tail's position. A load registers with the tail first, then reads,
- * and ends only when the tail has caught up with what it read. After that, the tail changes single plans in place.
+ * Every cache entry shows the plans as they were at the tail's position. A load registers with the tail first, then
+ * reads, and ends only when the tail has caught up with what it read. After that, the tail changes single plans in
+ * place.
  *
- * Before memory answers, Redis is asked for the organization's newest change, and the tail must reach it. That check is
- * skipped only if there was one within `checkEveryMs` that covers the caller's token and this process's own writes. So
+ * Before the cache answers, Redis is asked for the organization's newest change, and the tail must reach it. A check is
+ * reused for `checkEveryMs`, provided that it covers the caller's `Change-Token` and this process's own writes. So
  * without Redis, or with a stalled tail, there is no answer rather than an old one.
  *
- * Everything is dropped when the tail is lost (a gap, a failover, a restore) or the index has been replaced.
+ * Everything is dropped when the tail is lost (a gap, a failover, a restore) or the search index has been replaced.
  */
 
 const maxBytesAtOnce = 128 * 1024;
@@ -36,7 +38,7 @@ interface Tenant {
   state: MarketState | undefined;
   checkedMs: number;
   usedMs: number;
-  /** The next answer must include the declarations up to this number. */
+  /** The next answer must include the declarations (market data such as ZIP codes) up to this sequence number. */
   declared: number;
 }
 
@@ -68,8 +70,8 @@ export class Markets implements Follower {
    * Returns a reader whose answers include every write up to `token`.
    *
    * @param acquireSlot takes a concurrency slot while the reader waits for a load, for a request that holds none yet.
-   *   `isLoad` is false for the background load of rare variants, which happens anyway. Charging it to the rate limit
-   *   would single out tribal members, whose quotes need those variants
+   *   `isLoad` says whether to charge the rate limit. It is false when waiting for rarely quoted versions of plans,
+   *   which are loaded in the background anyway. Tribal members need those versions, so a charge would single them out
    * @throws {Failure} `unavailable`, or `malformed-parameter` for a token that no write has had
    */
   async open(
@@ -97,7 +99,7 @@ export class Markets implements Follower {
     });
   }
 
-  /** Returns a reader whose answers include every write so far, and so all that the index shows. Otherwise like `open`. */
+  /** Like `open`, but the answers include every write so far. They are therefore never older than the search index. */
   async openLatest(
     org: string | undefined,
     asker: Asker,
@@ -204,7 +206,7 @@ export class Markets implements Follower {
     const sentMs = performance.now();
     const position = this.#position ?? 0;
     const state = await readMarketState(this.#engines.store, tenant.org);
-    // Redis has lost writes, and the tail is about to notice.
+    // If Redis is behind this process, it has lost writes. Refuse to answer until the tail notices and resets.
     if (state.head < position) throw notCurrent();
     await this.#untilDelivered(state.newestChange);
     if (sentMs < tenant.checkedMs) return state;

@@ -24,9 +24,12 @@ export const isSoldIn = (sale: Sale | undefined, county: string): sale is Sale =
 export const isSoldInState = ({ counties }: Sale, fips: string): boolean =>
   counties.startsWith(fips) || counties.includes(`,${fips}`);
 
-/** The list of unindexed plans is cached only from this length on. Reading 20,000 IDs takes a quarter of a second. */
+/**
+ * "Unindexed" plans are those whose latest write may not be in the search index yet. Reading 20,000 of their IDs takes
+ * a quarter of a second, so a list of at least this length is cached.
+ */
 const minKeptIds = 1_000;
-/** The cached list expires soon, because a repair marks a plan as unindexed without an event in the change stream. */
+/** The cached list expires soon, because an index repair marks plans as unindexed without reaching `noteChange`. */
 const keepIdsMs = 10_000;
 
 /** A map from plan IDs to `Sale` that estimates its memory. It can also cache the IDs of the unindexed plans. */

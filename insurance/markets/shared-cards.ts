@@ -1,3 +1,7 @@
+/**
+ * A "plan card" is the compact form of a plan that quotes work with. A "rate card" pairs a plan card with the rates
+ * that apply in one county. This module shares both among counties, to save memory.
+ */
 import { isOtherVariant } from '../../src/es/lists/other-variants.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Rates } from '../rules/rating/premium.ts';
@@ -16,9 +20,9 @@ export interface StoredCard extends PlanCard {
   readonly statedIssuer: string | undefined;
   /** The plan's `market` property as written, whereas `kind.market` is normalized. */
   readonly statedMarket: string | undefined;
-  /** Whether a list with `variant=standard` leaves it out. */
+  /** Whether a plan list with the parameter `variant=standard` leaves this plan out. */
   readonly isOtherVariant: boolean;
-  /** An estimate of the memory that the card has added, with the parts that it was the first to have. */
+  /** The estimated memory that this card added, including the shared values that no earlier card had. */
   readonly bytes: number;
 }
 
@@ -57,9 +61,10 @@ export class SharedCards {
   }
 
   /**
-   * Returns the card of this revision, and increments its reference count. It replaces the card of another revision.
-   * Only the change stream may cause that, because a change finds the counties to update by the old card. A load calls
-   * this only for plans without a card.
+   * Returns the card of this revision, and increments its reference count. A card of another revision is replaced.
+   *
+   * Only code that applies a plan's change may replace a card, because it first needs the old card to find the counties
+   * to update. Code that loads a county therefore calls this only for plans without a card.
    */
   use({ plan, revision }: PlanVersion): StoredCard {
     const before = this.#cards.get(plan.objectId);

@@ -1,4 +1,4 @@
-/** A value that is in memory once, however many cards have it. */
+/** A reference-counted value, such as a table of rates, that is in memory once, however many cached plans have it. */
 export interface Part<Value = unknown> {
   readonly key: string;
   readonly value: Value;
@@ -10,7 +10,10 @@ const overheadBytes = 128;
 /** A longer key is replaced by its hash. */
 const maxKeyLength = 200;
 
-/** Interns values: a plan's variants have the same rates, and most benefits have the terms of thousands of others. */
+/**
+ * Keeps one copy of equal values, to save memory. Equal values are common: the cost-sharing versions of a plan have the
+ * same rates, and most benefits have the same terms as thousands of others.
+ */
 export class SharedParts {
   readonly #parts = new Map<string, Part>();
   bytes = 0;
@@ -30,7 +33,7 @@ export class SharedParts {
       this.bytes += part.bytes;
     }
     part.users += 1;
-    // A key determines the type of its value.
+    // The cast is safe, because equal keys mean equal values, which have the same type.
     return part as Part<Value>;
   }
 

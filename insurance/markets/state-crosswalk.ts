@@ -3,8 +3,8 @@ import { type Crosswalk, toCrosswalk } from '../rules/renewal/crosswalk.ts';
 import type { Entry, Source } from './entry.ts';
 
 /**
- * A state's crosswalk, which maps the previous year's plans to their successors. It is cached separately from the rest
- * of the declaration, which every quote loads.
+ * A state's crosswalk, which maps the previous year's plans to their successors. It is stored with other data about the
+ * state and year, which every quote loads. It is cached separately, because not every quote needs it.
  */
 export class StateCrosswalk implements Entry {
   readonly #name: MarketName;
@@ -22,6 +22,6 @@ export class StateCrosswalk implements Entry {
     this.bytes = this.rows.size === 0 ? 0 : 4 * JSON.stringify(declared).length;
   }
 
-  /** No change of a plan affects it. */
+  /** Does nothing, because the crosswalk does not depend on the stored plans. */
   apply(): void {}
 }

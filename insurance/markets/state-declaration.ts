@@ -13,20 +13,23 @@ import { readPlans } from './find-plans.ts';
 import { isSoldIn, Sales, toSale } from './sale.ts';
 import type { StoredCard } from './shared-cards.ts';
 
-/** What an organization has declared about one state and year. */
+/**
+ * A cache entry with an organization's declaration about one state and year. The declaration lists the plans from which
+ * the benchmark for tax credits is chosen, and says where the data came from.
+ */
 export class StateDeclaration implements Entry {
   readonly #name: MarketName;
   readonly #number: number;
   #declared: DeclaredPlans = {};
   #declaredBytes = 0;
-  /** The plans that are declared without counties. */
+  /** For each plan that the declaration lists without counties, where and when it is actually sold. */
   readonly plans = new Sales();
   readonly places = [];
   #toMarket: ToMarket | undefined;
 
   /**
-   * @param number the sequence number of the organization's latest declaration, so at least that of this declaration; 0
-   *   after a restore
+   * @param number the sequence number of the organization's latest declaration for any state; 0 after a restore. A plan
+   *   with a higher revision was written after this declaration
    */
   constructor(name: MarketName, number: number) {
     this.#number = number;
@@ -43,7 +46,7 @@ export class StateDeclaration implements Entry {
       const sale = this.plans.get(id);
       return sale?.planYear === planYear && !isSoldIn(sale, county);
     };
-    // The cast is safe, because the cards come from `CountyCards`.
+    // The cast is safe, because these plans come from `CountyCards`, which holds only `StoredCard`s.
     const isNewer = (plan: PlanCard) => this.#number > 0 && (plan as StoredCard).revision > this.#number;
     this.#toMarket ??= checkAgainst(this.#declared, planYear, isSoldElsewhere, (declared, county, cards) =>
       confirmSource(declared, county, cards, isNewer),

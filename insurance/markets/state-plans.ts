@@ -18,8 +18,9 @@ const tooManyPlans = (): Failure =>
   );
 
 /**
- * The plans of one state and year in one variant, including those without rates. It shares no cards with counties, so
- * that these need not wait for its load.
+ * A cache entry with the plans of one state and year, including those without rates. It has one variant (version) of
+ * each plan, such as 01, the standard on-exchange one. It has its own `SharedCards`, because sharing plan data with the
+ * counties' entries would make their loads wait for this one.
  */
 export class StatePlans implements Entry {
   readonly #choice: StateChoice;
@@ -63,7 +64,8 @@ export class StatePlans implements Entry {
   }
 
   /**
-   * Always asks for a reload. Counts cannot be compared, because the index also finds plans that the load leaves out.
+   * Always returns false, which makes the cache reload this entry. Comparing plan counts with the search index would
+   * not work, because the index also finds plans that `load` leaves out.
    */
   async agreesWithIndex(): Promise<boolean> {
     return false;

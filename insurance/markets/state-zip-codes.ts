@@ -2,7 +2,10 @@ import { readZipCodeLists } from '../../src/store/markets.ts';
 import { maxZipCodeYears } from '../places/locate.ts';
 import type { Entry, Source } from './entry.ts';
 
-/** The counties of a state's ZIP codes. They are declared with a plan year, but needed before a quote's year is known. */
+/**
+ * A cache entry with the counties of a state's ZIP codes. The lists are stored by plan year, but a quote needs its
+ * county before its year is known. So the lists of several years are merged.
+ */
 export class StateZipCodes implements Entry {
   readonly #org: string;
   readonly #state: string;
@@ -21,6 +24,6 @@ export class StateZipCodes implements Entry {
     this.bytes = [...this.counties.values()].reduce((sum, { length }) => sum + 120 + 32 * length, 0);
   }
 
-  /** No change of a plan affects it. */
+  /** Does nothing, because ZIP codes do not depend on the stored plans. */
   apply(): void {}
 }

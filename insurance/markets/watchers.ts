@@ -4,7 +4,10 @@ import type { Entry } from './entry.ts';
 /** The estimated memory for one cache entry watching one plan. */
 const bytesPerWatch = 32;
 
-/** Finds the cache entries that a change affects, so that the cost of a write does not grow with the other entries. */
+/**
+ * Indexes cache entries by the places and plans that they watch. A plan's change then visits only the entries that it
+ * affects, however large the cache is.
+ */
 export class Watchers {
   readonly #byPlace = new EntrySets();
   readonly #byPlan = new EntrySets();
@@ -30,7 +33,7 @@ export class Watchers {
   /**
    * Applies a change to the entries that have the plan or may gain it. Returns by how many bytes they have grown.
    *
-   * @param formerPlaces the counties in which the plan was sold before the change, according to its cached card
+   * @param formerPlaces the counties in which the cached version of the plan was sold before the change
    */
   apply(change: Change, formerPlaces: Iterable<string>): number {
     const affected = new Set(this.#byPlan.get(change.id));

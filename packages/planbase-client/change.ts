@@ -1,17 +1,17 @@
 import { newId } from './retries.ts';
 
 export interface ChangeOptions {
-  /** The change set's name in the history. */
+  /** The name under which the history shows the change set: a group of writes that can be undone together. */
   readonly reason?: string | undefined;
   /** The person who asked for the change, such as a user of your portal. */
   readonly onBehalfOf?: string | undefined;
-  /** Continues this change set. Default: a new one. */
+  /** The ID of an existing change set to add the writes to. Default: a new ID. */
   readonly id?: string | undefined;
 }
 
 const maxLength = 500;
 
-/** Encodes any text as the contract's `HeaderText`. */
+/** Encodes text for a header: replaces control characters, cuts it to `maxLength`, and percent-encodes it. */
 export const toHeaderText = (text: string): string =>
   encodeURIComponent([...text.replaceAll(/[\p{Cc}\p{Cs}]/gu, ' ')].slice(0, maxLength).join(''));
 
@@ -20,7 +20,7 @@ export const toAuthorHeaders = ({ reason, onBehalfOf }: ChangeOptions): Record<s
   ...(onBehalfOf && { 'on-behalf-of': toHeaderText(onBehalfOf) }),
 });
 
-/** Puts writes into one change set, and makes reads wait for them. */
+/** Provides the headers that put writes into one change set, and that make later reads see those writes. */
 export class ChangeSet {
   readonly id: string;
   readonly #headers: Readonly<Record<string, string>>;

@@ -7,9 +7,9 @@ export type ChangesQuery = Omit<Query<'/v1/changes'>, 'since'> & { readonly sinc
 export const toPosition = ({ response }: { response: Response }) =>
   response.headers.get('change-token') ?? response.headers.get('link')?.match(/since=(\d+)/)?.[1];
 
-/** Returns the store's newest revision, which is never within a transaction. */
+/** Returns the store's newest revision. It never falls between two writes of one transaction. */
 export async function readHead(http: Http): Promise<number> {
-  // The contract does not list HEAD, which every GET allows.
+  // The cast is needed because the OpenAPI types do not list HEAD, although every GET route allows it.
   const result = await http.request('head' as 'get', '/v1/exports');
   await take(result);
   return Number(toPosition(result));
@@ -38,7 +38,8 @@ export class Changes implements AsyncIterable<Schemas['Change']> {
         yield change;
         this.since = change.position;
       }
-      // The position in `Link` is not used: if a gateway hides `Change-Token`, `readHead` cannot say where to stop.
+      // Unlike `toPosition`, do not fall back to `Link`. If a gateway hides `Change-Token`, `readHead` cannot say where
+      // to stop, so the loop must end at the first empty page.
       this.since = result.response.headers.get('change-token') ?? this.since;
       if (this.since === since) return;
       // Stop at the store's newest revision. An empty page is not the end, because it may cover only the changes of

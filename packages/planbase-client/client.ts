@@ -38,12 +38,12 @@ function toBaseUrl(url: string): string {
 }
 
 interface ClientTransport extends Transport, KnownOptions {
-  /** Set if the `idempotencyKey` was given to `change`. */
+  /** Decides which writes get an `idempotencyKey` that was passed to `change()`. Undefined without such a key. */
   readonly firstWrite?: FirstWrite | undefined;
 }
 
 export class Planbase {
-  /** Every operation, through openapi-fetch. It returns a refusal as `error`; `take` throws that instead. */
+  /** An openapi-fetch client for all operations. It returns an error response as `error`; use `take` to throw it. */
   readonly http: Http;
   readonly plans: Plans;
   /** The setting that aborts this client's calls. */
@@ -61,7 +61,10 @@ export class Planbase {
     this.plans = new Plans(this.http, transport.signal);
   }
 
-  /** Returns a client with other settings. It shares the change set, and the tokens unless it gets an `auth`. */
+  /**
+   * Returns a client with other settings. Its writes stay in this client's change set, if there is one (see `change`).
+   * It shares this client's access tokens, unless `options` has an `auth`.
+   */
   with(options: Partial<Options> & WriteOptions): Planbase {
     const { url = this.#url, auth, ...settings } = options;
     const headers = mergeHeaders(this.#transport.headers, settings.headers);
@@ -71,7 +74,10 @@ export class Planbase {
     return new Planbase(toBaseUrl(url), transport, this.#change);
   }
 
-  /** Returns a client whose writes form one change set, and whose reads and searches see them. */
+  /**
+   * Returns a client whose writes form one change set: a group that the history shows, and can undo, together. That
+   * client's reads and searches see its writes.
+   */
   change(options: ChangeOptions & Settings = {}): Planbase & { readonly id: string } {
     const change = new ChangeSet(options);
     // A change set that is started from another one does not inherit its `reason` or `onBehalfOf`.

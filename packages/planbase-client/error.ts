@@ -4,7 +4,7 @@ const prefix = 'urn:planbase:problem:';
 
 type Kind<Type> = Type extends `${typeof prefix}${infer Name}` ? Name : never;
 
-/** The API's kinds of errors, to which a later server may add, and the client's own. */
+/** The API's error codes, followed by the client's own. A newer server may send codes that are not listed. */
 export type ErrorCode =
   | Kind<Schemas['ProblemType']>
   | 'no-response'

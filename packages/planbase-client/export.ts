@@ -29,9 +29,9 @@ export const storedPlans: ExportFormat<Schemas['PlanAtRevision']> = {
 const maxAttempts = 5;
 const retryDelayMs = 300;
 
-/** Yields every plan once, as it was at some moment of the export. Throws rather than leave one out. */
+/** Yields every plan once, as it was at some moment of the export. Throws if it cannot deliver all plans. */
 export class Export<Item extends { readonly plan: Plan }> implements AsyncIterable<Item> {
-  /** The position from which `changes` brings a copy up to date. Set once the export has begun. */
+  /** Pass this position to `changes()` to get the writes since the export began. Set once the export has begun. */
   since: string | undefined;
   /** How far `readChanges` has come. */
   #reached = 0;
@@ -120,7 +120,8 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
     const { hasRevisions } = this.#format;
     const query = { hasMarks: true, ...(hasRevisions && { hasRevisions }), ...(from && { from }), ...filter };
     const result = await this.#http.GET('/v1/exports', { params: { query }, parseAs: 'stream' });
-    // During an upgrade, a process of 1.0.0 may answer, which does not know the filters.
+    // During an upgrade, a server of 1.0.0 may answer, which rejects the filters. Retry without them; the iterator also
+    // filters the plans itself.
     const isUnknown = ({ pointer, detail }: Schemas['Fault']) =>
       pointer in filter && detail.startsWith('is not a');
     if (result.error?.errors?.some(isUnknown)) return await this.#open(from, {});

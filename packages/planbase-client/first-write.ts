@@ -1,7 +1,9 @@
 /**
- * Decides which writes get the `idempotencyKey` that was given to `change`: the first one, and its repeats. The API would
- * refuse another write with the same key. It keeps keys apart for creations, for transactions, and for the changes of each
- * plan, so each of these scopes has its own first write. A job that patches many plans can then be repeated as a whole.
+ * Decides which writes get the `idempotencyKey` that was passed to `Planbase.change()`. Only the first write and its
+ * repeats get it, because the API would refuse a different write with the same key.
+ *
+ * The API tracks keys in separate scopes: one for creations, one for transactions, and one for the changes of each
+ * plan. So each scope has its own first write, and a job that patches many plans can be repeated as a whole.
  */
 export class FirstWrite {
   readonly #byScope = new Map<string, Promise<string>>();

@@ -1,9 +1,10 @@
 /**
- * Follows the changes as server-sent events. It is no method of the client, so that only its users bundle it.
+ * Follows plan changes as server-sent events. `follow` is not a method of the client, so that bundlers can drop it from
+ * programs that do not use it.
  *
- * The first connection fails like any call, so that a wrong URL is noticed. After that, whenever the stream ends, stalls,
- * or cannot be opened, it is opened again at `since`, after a growing pause. Only the client's signal, an expired
- * position, or a refusal that waiting cannot cure ends that.
+ * If the first connection fails, the error is thrown, so that a wrong URL is noticed. After that, whenever the stream
+ * ends, stalls, or cannot be opened, it is opened again at `since`, after a growing pause. Reconnecting stops only when
+ * the client's signal aborts, the position has expired, or the API sends an error that waiting cannot cure.
  */
 import type { ChangesQuery } from './changes.ts';
 import type { Planbase } from './client.ts';
@@ -19,8 +20,9 @@ export interface FollowOptions extends Omit<ChangesQuery, 'limit'>, Settings {
   /** Called with each error after which the feed reconnects. If it throws, the caller's loop throws. */
   readonly onOutage?: (error: PlanbaseError) => void;
   /**
-   * Called with the position of an idle stream, so that a saved one does not expire while nothing changes. The loop
-   * waits for it, and has handled all changes up to that position. If it throws, the loop throws.
+   * Called with the current position while no plans change. Save it, because an older saved position would eventually
+   * expire. The caller's loop has handled all changes up to this position. The loop waits for the callback, and throws
+   * if the callback throws.
    */
   readonly onHeartbeat?: (position: string) => unknown;
 }

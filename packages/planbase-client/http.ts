@@ -18,24 +18,25 @@ export function createHttp(
     /** Set once a write is stored, or may be. */
     let write: Request | undefined;
     const fetch = async (sent: Request) => {
-      // The request has the call's headers already.
+      // Leave out `headers`, because openapi-fetch has already put them on the request.
       received = await send(sent, pickOptions({ ...init, headers: undefined }));
       const isWrite = classify(sent.method, sent.url.slice(baseUrl.length)) !== 'read';
       if (received.ok ? isWrite : knownErrors.get(received)?.mayBeStored) write = sent;
       return await refuseOldServer(sent, received);
     };
     try {
-      // The types of `Http` have checked the arguments.
+      // The casts are safe, because the caller's arguments were checked against the type `Http`.
       const result = await call(method as 'get', path as '/livez', {
         signal: signal ?? null,
         fetch,
         ...init,
       });
-      // A program's middleware may have replaced the response.
+      // The caller's middleware may have replaced the response, so attach the known error to the new one, too.
       if (received) knownErrors.set(result.response, knownErrors.get(received));
       return result;
     } catch (cause) {
-      // openapi-fetch reads the body, and runs the program's middleware, after the write is stored.
+      // Parsing the body, or the caller's middleware, can throw after a write is stored. `toDoubt` then marks the error
+      // with `mayBeStored`.
       const error = received && cause instanceof SyntaxError ? toUnreadable(received, cause) : cause;
       throw write ? toDoubt(error, 'unexpected-response', write) : error;
     }

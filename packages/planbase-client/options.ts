@@ -1,10 +1,16 @@
-/** The options of single calls. Wherever one is given, it is honored or refused. Other properties are ignored. */
+/**
+ * The options that a single call of the client can take, such as `timeoutMs`. `pickOptions` keeps the known options,
+ * and ignores other properties. A write throws if it gets an option that only `transact` supports, such as `isDryRun`.
+ */
 import { type ChangeOptions, toAuthorHeaders } from './change.ts';
 import type { RequestKind } from './retries.ts';
 import type { Settings } from './transport.ts';
 
 export interface CallOptions extends Settings, Omit<ChangeOptions, 'id'> {
-  /** Default: a new one. Give your own to repeat a write after an error or a restart. */
+  /**
+   * The API applies repeats of a write with the same key only once. Default: a new key for each call. Give your own to
+   * repeat a write safely after an error or a restart.
+   */
   readonly idempotencyKey?: string | undefined;
 }
 
@@ -53,7 +59,7 @@ export function toOptionHeaders(options: KnownOptions, kind: RequestKind): Recor
   const { idempotencyKey } = options;
   return {
     ...toAuthorHeaders(options),
-    // A record from a database may have null for no key.
+    // Treat null as no key, because callers may take their options from a database row.
     ...(idempotencyKey !== undefined && idempotencyKey !== null && { 'idempotency-key': idempotencyKey }),
   };
 }

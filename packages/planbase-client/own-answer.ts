@@ -27,14 +27,15 @@ export async function isOwnSuccess(method: string, path: string, response: Respo
   if (status === 204 && resource === 'plans')
     return /"\d+(-[a-z]+)?"/.test(headers.get('etag') ?? '') || path.endsWith('/undo');
   const property = resultProperties[resource];
-  // `send` also reaches the operations of later versions, whose results are unknown here.
+  // Accept any body for an unlisted resource. `Planbase.send` can call the operations of newer servers, whose results
+  // are unknown here.
   return property === undefined || property in Object(await readJson(response));
 }
 
 /**
- * Whether a refusal proves that no earlier attempt of the write is stored, or ever will be. The server checks the
- * idempotency key first, so no attempt is stored yet. But one may still wait in a proxy, and it is only certain to be
- * refused as well if the reason is an outdated revision.
+ * Whether an error response to a retried write proves that no earlier attempt is stored, or ever will be. The server
+ * checks the idempotency key first, so it would have recognized a stored attempt. But an earlier attempt may still be
+ * waiting in a proxy. That attempt is certain to fail, too, only if the error is an outdated revision.
  */
 export function refusesAllAttempts({ headers }: Request, path: string, { code }: PlanbaseError): boolean {
   const hasRevision = toResource(path) === 'transactions' || /\d/.test(headers.get('if-match') ?? '');

@@ -20,7 +20,7 @@ export async function* readPages<Path extends PagedPath>(
   path: Path,
   query: PageQuery<Path> | undefined,
 ): AsyncGenerator<Page<Path>, void> {
-  // A URL cannot have an empty list, so the API would take it for no filter.
+  // An empty list of IDs matches nothing. Return early, because the URL would omit the list, and so match everything.
   const { objectId } = Object(query);
   if (Array.isArray(objectId) && objectId.length === 0) return;
   // The compiler cannot match a path that is a type parameter with its operation.

@@ -1,6 +1,7 @@
 /**
- * The body of `POST /v1/elastic/plans/_search`. The contract leaves it open, so that a new clause changes no generated
- * client. These types catch misspelled clauses, options, and paths. Whether a field suits a clause is left to the API.
+ * The body of `POST /v1/elastic/plans/_search`. The OpenAPI schema does not spell it out, so that a new clause changes
+ * no generated client. These types catch misspelled clauses, options, and paths. Whether a field suits a clause is left
+ * to the API.
  */
 import type { Schemas } from './contract.ts';
 import type { FieldValue, ObjectPath, PlanField, PlanPath } from './plan-paths.ts';

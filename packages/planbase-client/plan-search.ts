@@ -47,7 +47,7 @@ export async function searchPlans(
   } = await takeWithAdvice(answer, options);
   if (timed_out || terminated_early || _shards.successful < _shards.total || _shards.failures?.length)
     throw new PlanbaseError('unavailable', 'The search is incomplete. Try again, or narrow it.');
-  // The contract leaves the contents of hits and aggregations open.
+  // The cast is needed because the OpenAPI types do not describe the contents of hits and aggregations.
   return { hits: hits.hits.map(toHit), total: hits.total, aggregations } as PlanSearchResult;
 }
 

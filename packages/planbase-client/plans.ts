@@ -59,8 +59,8 @@ const contains = (whole: unknown, part: object): boolean =>
   whole === part || (isObject(whole) && Object.values(whole).some((value) => contains(value, part)));
 
 /**
- * Whether a property could belong to a patch. `custom` counts only as an object, because the edit callback of a program
- * from before plans had `custom` may return unrelated data under that name.
+ * Whether a property could belong to a partial plan. `custom` qualifies only if its value is an object. Programs
+ * written before plans had `custom` may return unrelated data under that name from their edit callback.
  */
 const isPatchProperty = (name: string, value: unknown): boolean =>
   name === 'custom' ? isObject(value) && !Array.isArray(value) : planProperties.includes(name);
@@ -77,7 +77,8 @@ async function applyEdit(plan: Plan, edit: Edit): Promise<Plan> {
   const before = JSON.stringify(plan);
   const edited = await edit(plan);
   if (edited?.objectType === 'plan') return edited;
-  // In JavaScript, an edit in place may return anything, as `(plan) => plan.benefits.pop()` does.
+  // A callback that edits in place may return anything, as `(plan) => plan.benefits.pop()` does. So throw only if it
+  // left the plan unchanged and returned what looks like a partial plan.
   if (isObject(edited) && JSON.stringify(plan) === before && looksLikePatch(edited, plan))
     throw new TypeError(
       'The edit must change the plan, or return a whole plan. Use patch for a part of one.',
@@ -108,7 +109,7 @@ export class Plans {
   async find(objectId: string, settings?: Settings): Promise<StoredPlan | undefined> {
     const result = await this.#read(objectId, settings);
     const error = result.error && toError(result.response.status, result.error);
-    // A wrong URL gets a 404, too.
+    // A wrong API URL gets a 404, too, which must not be reported as a missing plan.
     const isMissing =
       error?.code === 'not-found' && !isUnknownPath(error) && !knownErrors.get(result.response);
     return isMissing ? undefined : await takeStored(result, false);
@@ -159,7 +160,8 @@ export class Plans {
     edit: Edit,
     options: Partial<Omit<Precondition, 'idempotencyKey'>> = {},
   ): Promise<StoredPlan> {
-    // A repeated call would edit the result of the first, and so send a different write with the same key.
+    // An idempotency key cannot work here. A repeated call would edit the result of the first call, and so send a
+    // different write with the same key.
     if (pickOptions(options).idempotencyKey !== undefined)
       throw new TypeError('This call has no option idempotencyKey. Use patch instead.');
     for (let restarts = 0; ; restarts++) {

@@ -3,8 +3,9 @@
 export const outageStatuses: readonly number[] = [408, 429, 502, 503, 504];
 
 /**
- * Decides how a request is retried. A `keyed` write takes an idempotency key. A `declaration` (of a market or of drug
- * data) is idempotent, so it needs none. A request of the kind `once` is not retried during an outage.
+ * Decides how a request is retried. A `keyed` write takes an idempotency key. A `declaration` is a write to
+ * `/v1/markets` or `/v1/drug-names`; it is idempotent, so it needs no key. A request of the kind `once` is not retried
+ * during an outage.
  */
 export type RequestKind = 'read' | 'keyed' | 'declaration' | 'once';
 

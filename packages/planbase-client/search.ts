@@ -5,7 +5,7 @@ import { pickOptions } from './options.ts';
 import type { Settings } from './transport.ts';
 
 export type Hit = Omit<Schemas['SearchHit'], 'source' | 'innerHits'> & {
-  /** Has only the fields of the hit's relation that `_source` selects. */
+  /** The hit's fields, as selected by `_source`. They depend on its relation: its type of object, such as `benefit`. */
   source?: Schemas['HitSource'] & Record<string, unknown>;
   innerHits?: Record<string, { total: Schemas['SearchTotal']; hits: Hit[] }>;
 };
@@ -13,7 +13,10 @@ export type Hit = Omit<Schemas['SearchHit'], 'source' | 'innerHits'> & {
 export type SearchResult = Omit<Schemas['SearchResult'], 'hits'> & { hits: Hit[] };
 
 export interface SearchOptions extends Settings {
-  /** Is called once if the search has advice or has left out relations. If it throws, the search does. */
+  /**
+   * Called once if the response warns about a part of the search, or says that some types of objects were left out of
+   * the hits. If the callback throws, the search throws.
+   */
   readonly onAdvice?: ((advice: SearchAdvice) => void) | undefined;
 }
 
@@ -51,7 +54,7 @@ export async function* readHits(
   let page = await search(paged, { onAdvice: (advice) => received.push(advice) });
   let hasFailed = false;
   try {
-    // If the program throws here, the cursor is still closed.
+    // `onAdvice` is called inside the `try`, so that the cursor is closed even if it throws.
     for (const advice of received) onAdvice?.(advice);
     for (;;) {
       const { hits, partial, reasons, cursor } = page;
@@ -65,10 +68,10 @@ export async function* readHits(
     hasFailed = true;
     throw error;
   } finally {
-    // A program that has brought its own cursor may want to use it again.
+    // Leave the cursor open if the caller passed one in, because the caller may want to use it again.
     if (page.cursor !== undefined && request.cursor === undefined) {
       const closing = closeCursor(search, { ...paged, cursor: page.cursor });
-      // An abort or a timeout must reach the program without another wait.
+      // After an error, do not wait for the closing, so that an abort or a timeout reaches the caller at once.
       if (!hasFailed) await closing;
     }
   }

@@ -60,7 +60,8 @@ export function cacheTokens(auth: Auth | undefined, fetch: Fetch): GetToken {
 
   return async (refused, patienceMs = Infinity) => {
     if (Date.now() - startedMs >= patienceMs) renewal = undefined;
-    // Let a renewal finish that was started without this refusal. It may return the refused token, so check afterward.
+    // A running renewal may have begun before the API refused this token, and so may return the same token. Wait for
+    // it, and check its result below.
     while (refused !== undefined && renewal !== undefined && replaced !== refused) await renewal;
     if (current !== undefined && current !== refused && Date.now() < untilMs) return current;
     if (renewal === undefined) {

@@ -1,11 +1,13 @@
 /**
- * Sends a request until it has a final response.
+ * Sends a request, and retries until it has a final response.
  *
- * A write is in doubt once an attempt may have arrived without Planbase's own answer coming back. Only Planbase's success,
- * or its refusal of an outdated revision, ends the doubt. A 401, for example, proves nothing.
+ * A write is "in doubt" (it may or may not be stored) once an attempt may have arrived without Planbase's own answer
+ * coming back. The doubt ends only if Planbase accepts a retry, or refuses it for an outdated revision. A 401 for a
+ * retry, for example, says nothing about the earlier attempt.
  *
  * A write that stays in doubt throws if an answer was lost. If a proxy only refused or redirected it, the response is
- * returned, because programs look at its status, and `take` finds the doubt in `knownErrors`.
+ * returned, because callers look at its status. An error with `mayBeStored` is then saved in `knownErrors`, for `take`
+ * to throw.
  */
 import {
   explainCertificate,
@@ -99,7 +101,7 @@ export class Call {
     return toDoubt(cause, this.#request.signal.aborted ? 'aborted' : 'no-token', this.#request);
   }
 
-  /** Returns the error of a refusal, which names the URL of the API if that is the cause. */
+  /** Returns the error for a failed response. If a wrong API URL is the cause, the message says so. */
   async #explain(response: Response): Promise<PlanbaseError> {
     const { url, headers } = this.#request;
     const error = await readError(response);

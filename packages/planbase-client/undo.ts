@@ -1,4 +1,7 @@
-/** The entry point `planbase-client/undo`. Unlike the rest, it bundles code that the CLI and the web app share. */
+/**
+ * The entry point `planbase-client/undo`, which reverses a change set (a group of writes with one ID). Unlike the rest
+ * of the package, it bundles code that the CLI and the web app share.
+ */
 
 import { listCaveats, Undo } from '../../insurance/plan-files/change-sets/undo.ts';
 import { readWarnings } from '../../src/client/change-sets/describe.ts';
@@ -19,19 +22,25 @@ export interface UndoOptions extends Settings, Omit<ChangeOptions, 'id'> {
   readonly org?: string | undefined;
 }
 
-/** A plan that stays as it is, in all variants, usually because of a later change. */
+/**
+ * A plan that cannot be undone, usually because of a later change. All its variants stay as they are. Variants are the
+ * versions of a plan, such as on and off the exchange, each with its own `objectId`.
+ */
 export interface UndoConflict {
-  /** The `objectId` without a variant. */
+  /** The `objectId` without the variant's suffix, such as `-01`. */
   readonly plan: string;
   readonly objectIds: readonly string[];
   readonly reason: string;
-  /** Whether the conflict arose between the steps of an undo that takes several. */
+  /** Whether a part of the plan's change was already undone when the conflict arose. */
   readonly isPartlyUndone: boolean;
 }
 
 /** Each `objectId` of the change is in one of the counts, or in a conflict. */
 export interface UndoResult {
-  /** The ID of the undo, which a resumed one keeps. To redo the change, undo this one. Undefined if nothing was written. */
+  /**
+   * The ID of the change set that the undo wrote; undefined if it wrote nothing. A resumed undo keeps its ID. To redo
+   * the original change, pass this ID to `undo`.
+   */
   readonly changeSet: string | undefined;
   /** The number of changed plans that were reverted. */
   readonly reverted: number;
@@ -104,7 +113,7 @@ class Requests {
       return response;
     }
     const error = await readError(response);
-    // The undo would take the 404 of a proxy or a wrong URL for a deleted plan.
+    // Throw errors that come from a proxy or a wrong URL. `Undo` would take such a 404 to mean a deleted plan.
     if (error.code === 'unexpected-response' || knownErrors.get(response)) throw error;
     this.#refusals.set(error.status, error);
     return response;

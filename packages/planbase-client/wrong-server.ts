@@ -1,6 +1,8 @@
 import { PlanbaseError, readError } from './error.ts';
 
-/** What 1.1.0 lacks: a name, the URLs of the requests that may use it, and the words with which 1.1.0 refuses it. */
+/**
+ * The features that a 1.1.0 server lacks. Each has a name, the URLs that may use it, and that server's error message.
+ */
 const additions: readonly (readonly [name: string, url: RegExp, refusal: RegExp])[] = [
   ['The action "patch"', /\/v1\/transactions/, /^\/writes\/\d+\/patch is not an allowed property/],
   ['A write with "marks"', /\/v1\/transactions/, /^\/writes\/\d+\/marks is not an allowed property/],

@@ -66,7 +66,8 @@ async function run(
     const differing = Object.values(counts.findings).reduce((sum, count) => sum + count, 0);
     failedBefore ??= counts.failed;
     if (differing === 0 || !options.repair || differing >= before) {
-      // The audit skips plans that the index rejected during the repair, although they are not repaired.
+      // Plans that the index rejected during the repair are still wrong, but the comparison skips them. Count them
+      // separately, so that the audit does not report success.
       const refused = Math.max(counts.failed - failedBefore, 0);
       const misplaced = options.index === undefined ? await findMisplacedIndices(deps, index) : [];
       await report.summary(index, counts, { refused, misplaced });

@@ -30,7 +30,8 @@ export const backup = defineCommand(
           writeBackup(engines, folder, signal, onProgress),
         );
         const complete = `The backup is complete: ${describe(manifest)}, in ${folder}.`;
-        // Check only the store's files for unknown data. Rereading the whole history would cost more than the backup.
+        // Warn about data that only a newer version can restore. Check only the store's files, because rereading the
+        // whole history would cost more than the backup.
         const files = manifest.files.filter(({ name }) => name.startsWith('store-'));
         const unknown = await describeUnknown(folder, { ...manifest, files }, signal);
         return unknown === undefined ? complete : `${complete}\n${unknown}`;

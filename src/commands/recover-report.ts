@@ -1,4 +1,4 @@
-/** What `recover` prints, and its exit code. */
+/** The output and exit code of `recover`, the command that finds writes that the history has but Redis has lost. */
 
 import { isUndo } from '../client/writes/undo-id.ts';
 import type { HistorySummary } from '../es/history-index.ts';
@@ -85,7 +85,7 @@ export class RecoverReport {
   }
 }
 
-/** Returns what the writes of one transaction have in common. */
+/** Returns a key that is the same for all writes of one transaction. */
 const toTransaction = ({ org, at, trace, statedByClient }: HistorySummary): string =>
   JSON.stringify([org, at, trace, statedByClient?.changeSet]);
 

@@ -71,14 +71,17 @@ async function chooseRemedy(values: Values<typeof options>, maxBytes: number): P
   // Imported lazily, because loading the validators would slow the start of every command.
   const { toResult } = await import('../handlers/change-plan.ts');
   return writeAnyway((plan) => {
-    // A plan is JSON, although its type has optional properties.
+    // The cast is safe: a plan is JSON, although its type has optional properties.
     const result = toResult(plan as JsonObject, { plan: plan.objectId, org: plan._org }, maxBytes, false);
     const [fault] = ('refused' in result && result.refused.body.errors) || [];
     return fault && `${fault.pointer || 'the plan'} ${fault.detail}`;
   });
 }
 
-/** Writes back or accepts the losses that `remedy` applies to, lists the rest, and returns the exit code. */
+/**
+ * Handles the writes that Redis has lost. `remedy` either writes them back or accepts their loss. Lists those that
+ * remain, and returns the exit code.
+ */
 async function run(
   engines: Engines,
   plan: string | undefined,

@@ -7,7 +7,10 @@ import { Metrics } from '../metrics/metrics.ts';
 import { measureProcess } from '../metrics/process.ts';
 import { type Command, exitCodes } from './command.ts';
 
-/** Only the role that runs is loaded: the libraries of the others would take 10 to 15 MiB of memory. */
+/**
+ * Imports the code of a role: a kind of long-running process, such as the API. Only the role that runs is loaded,
+ * because the libraries of the others would take 10 to 15 MiB of memory.
+ */
 type LoadRole = () => Promise<
   (config: Config, observers: { logger: Logger; metrics: Metrics }, signal: AbortSignal) => Promise<void>
 >;
@@ -39,7 +42,7 @@ export const historyConsumer = defineRole(
   async () => (await import('../roles/history-consumer.ts')).runHistoryConsumer,
 );
 
-/** Roles ignore their arguments, so that a unit or a container that passes one still starts. */
+/** Roles ignore command-line arguments, so that a systemd unit or a container that passes some still starts. */
 function defineRole(name: string, summary: string, load: LoadRole): Command {
   const purpose = `Starts a process to ${summary}. It runs until you stop it. See docs/reference/settings.md.`;
   return {
@@ -90,13 +93,13 @@ async function runRole(role: string, load: LoadRole, env: Environment): Promise<
 }
 
 /**
- * After an error that nothing handles, a loop may have stopped while `/livez` still answers. Every role is safe to kill,
- * so the process ends, and its supervisor starts another. Bun would let it run on during a top-level `await`.
+ * Exits on an unhandled error, which Bun would not do during a top-level `await`. Such an error may have stopped a
+ * background loop while `/livez` still answers. Every role is safe to kill, and its supervisor restarts it.
  */
 function exitWhenBroken(logger: Logger): void {
   for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
     process.on(event, (error: unknown) => {
-      // Other properties of an error may hold a request or a plan.
+      // Do not log the whole error, because its other properties may hold a request or a plan.
       const stack = error instanceof Error ? error.stack : undefined;
       logger.fatal({ event, reason: toReason(error), stack }, 'unhandled error, exiting');
       process.exit(exitCodes.failure);

@@ -83,7 +83,7 @@ Description=Planbase
 WantedBy=multi-user.target
 `;
 
-/** @param port an assignment that takes precedence over the file with the settings */
+/** @param port an assignment such as `HEALTH_PORT=900%i`, which overrides the settings file */
 function makeService(role: string, port: string, settings: string): string {
   const root = join(import.meta.dir, '..', '..');
   const collector = Object.entries(toCollectorVariables(role)).map(([name, value]) => `${name}=${value}`);

@@ -34,8 +34,8 @@ export async function withConfig(
   for (const warning of listWarnings(config, env)) console.error(`Warning: ${warning}`);
   if (config.failpoint !== undefined) setFailpoint(config.failpoint);
   const stop = new AbortController();
-  // The second signal ends the process at once, for example while an engine does not answer.
-  // One that follows immediately is the same Ctrl-C, which `planbase` and npx pass on.
+  // Remove the handler after the first signal, so that a second one ends a hanging process at once. Wait 250 ms first,
+  // because `planbase` and npx forward Ctrl-C, so that one key press can arrive twice.
   for (const signal of ['SIGTERM', 'SIGINT'] as const) {
     process.on(signal, function onSignal() {
       stop.abort();

@@ -1,6 +1,7 @@
 /**
- * A company's own fields, in `custom` of a plan, a benefit, or a linked service. Their names are data, so `objectId` or
- * `copay` means nothing there. A list is one value, whose order counts.
+ * A company's own fields, in `custom` of a plan, a benefit, or a linked service. The company chooses their names, so a
+ * field named `objectId` or `copay` has no special meaning. A list is compared and merged as a whole, and its order
+ * matters.
  */
 import { groupBy } from '../lib/group-by.ts';
 import type { Benefit, Custom, Plan } from './types.ts';
@@ -8,18 +9,18 @@ import type { Benefit, Custom, Plan } from './types.ts';
 /** The limit on custom values in a whole plan. Without it, one write could create 100,000 documents in the index. */
 export const maxCustomValues = 5_000;
 
-/** An empty list counts as one, because its name is work for the index, too. */
+/** Counts values toward `maxCustomValues`. An empty list counts as one, because its name must still be indexed. */
 export function countCustomValues(custom: object): number {
   let count = 0;
   for (const value of Object.values(custom)) count += Array.isArray(value) ? Math.max(value.length, 1) : 1;
   return count;
 }
 
-/** Whether a path of a difference or a conflict leads to a `custom`. */
+/** Whether a path in a plan leads to a `custom` object, as `/custom` and `/benefits/CODE/custom` do. */
 export const isCustomPath = (path: string): boolean =>
   /^(?:\/(?:benefits|linkedPlanServices)\/[^/]+)?\/custom$/.test(path);
 
-/** Whether a path of a difference or a conflict leads to one field in a `custom`. */
+/** Whether a path in a plan leads to one custom field, as `/custom/starRating` does. */
 export const isCustomFieldPath = (path: string): boolean =>
   isCustomPath(path.slice(0, path.lastIndexOf('/')));
 
@@ -37,7 +38,7 @@ export const nameChild = (child: CustomChild): string =>
 const listCustoms = (plan: Plan): Custom[] =>
   [plan, ...listCustomChildren(plan)].flatMap(({ custom }) => (custom === undefined ? [] : [custom]));
 
-/** An empty `custom` does not count: generated Java clients send one with every object. */
+/** Whether a plan has any custom field. It ignores an empty `custom`, which generated Java clients always send. */
 export const hasCustom = (plan: Plan): boolean =>
   listCustoms(plan).some((custom) => Object.keys(custom).length > 0);
 
@@ -47,7 +48,7 @@ export const bodyHasCustom = (body: string): boolean => body.includes('"custom":
 export const withoutCustom = (plan: Plan): Plan =>
   listCustoms(plan).length > 0 ? replaceCustom(plan, new Map()) : plan;
 
-/** Gives a plan the custom fields of an earlier version of it, as far as it still has their benefits and services. */
+/** Copies the custom fields of `earlier` to `plan`, except those of benefits and services that `plan` no longer has. */
 export function withCustomOf(earlier: Plan, plan: Plan): Plan {
   const customs = new Map<object | undefined, Custom | undefined>([[plan, earlier.custom]]);
   for (const [child, successor] of findSuccessors(earlier, plan)) customs.set(successor, child.custom);
@@ -65,7 +66,7 @@ export function countRemovedCustom(before: Plan, after: Plan | undefined): numbe
   return count;
 }
 
-/** @param customs by the plan or the child that gets them */
+/** @param customs the new `custom` objects, keyed by the plan or child object that gets each */
 function replaceCustom(plan: Plan, customs: ReadonlyMap<unknown, Custom | undefined>): Plan {
   const replace = <Owner extends { custom?: Custom }>(owner: Owner) => {
     const { custom: _, ...rest } = owner;
@@ -86,7 +87,7 @@ const identities: readonly ((child: CustomChild) => string)[] = [
   (child) => `${child.objectType} ${nameChild(child)}`,
 ];
 
-/** Finds what has become of each child: the one with its ID, or else a new one with its code, or else with its name. */
+/** Maps each child of `before` to its counterpart in `after`. Children are matched by ID, then code, then name. */
 function findSuccessors(before: Plan, after: Plan | undefined): Map<CustomChild, CustomChild | undefined> {
   const successors = new Map<CustomChild, CustomChild | undefined>();
   const unclaimed = new Set(after === undefined ? [] : listCustomChildren(after));

@@ -1,4 +1,7 @@
-/** The IDs of imported plans, and the variants of a HIOS plan ID (the federal identifier of a health plan). */
+/**
+ * The IDs of imported plans, and the variants of a HIOS plan ID (the federal identifier of a health plan). Variants are
+ * the versions of one plan, which differ in cost sharing or in where they are sold (see `variantLabels`).
+ */
 import type { Plan } from './types.ts';
 
 /** Returns the `objectId` of an imported plan. It depends on nothing else, so a repeated import finds the same plan. */
@@ -33,8 +36,9 @@ const leadingDomain = /^(?:[\p{L}\d_-]+\.)+(?:\p{L}{2,}|xn--[a-z\d-]+):/u;
 const hiosPlanIdInside = /\b\d{5}[A-Z]{2}\d{7}\b/;
 
 /**
- * Returns whether this id is reserved for the imports of another organization than `org`. The form alone is not enough,
- * because clients have ids of their own such as `urn:plan:2500`.
+ * Returns whether this ID is reserved for the imports of another organization than `org`. The form `ORG:ID:YEAR` is not
+ * enough, because clients have IDs of their own such as `urn:plan:2500`. So the ID must also begin with a domain name,
+ * or contain a HIOS plan ID.
  */
 export const isReservedForOthers = (org: string, objectId: string): boolean =>
   !objectId.startsWith(`${org}:`) &&

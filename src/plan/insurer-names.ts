@@ -1,6 +1,6 @@
 /**
- * What else people call an insurer, by its filed name. Many Blue Cross licensees file under another brand. The search
- * index has these names, so a change here needs a rebuild.
+ * Other names that people use for an insurer, by a pattern for the name in its official filings. Many Blue Cross
+ * licensees file under another brand. These names are in the search index, so a change here needs an index rebuild.
  */
 export const otherNames: readonly (readonly [filed: RegExp, names: string])[] = [
   [

@@ -27,7 +27,7 @@ export const covers = (outer: Selection, inner: Selection): boolean =>
 const hasAll = <Value>(outer: readonly Value[] | undefined, inner: readonly Value[] | undefined): boolean =>
   outer === undefined || (inner?.every((value) => outer.includes(value)) ?? false);
 
-/** Returns the state that a HIOS plan ID names; undefined for any other ID. */
+/** Returns the state in a federal (HIOS) plan ID, such as `TX` for `99901TX0010003`; undefined for any other ID. */
 export const findHiosState = (planId: string): string | undefined =>
   /^\d{5}([A-Z]{2})\d{7}/.exec(planId)?.[1];
 

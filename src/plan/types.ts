@@ -55,6 +55,6 @@ export interface MarketName {
 export interface MarketMove {
   readonly objectId: string;
   readonly market: MarketName;
-  /** A plan also `leaves` if it gives up only some counties. */
+  /** Whether a write adds the plan to the market or removes it. Dropping only some counties also counts as `leaves`. */
   readonly direction: 'enters' | 'leaves';
 }

@@ -1,4 +1,4 @@
-/** Describes change sets and their undos in words, for the CLI and the web app. */
+/** Describes change sets (groups of writes with one ID) and their undos in words, for the CLI and the web app. */
 import { count } from '../../lib/count.ts';
 import { type ChangeSet, listChangeSets, type Send, type Written } from './history.ts';
 import type { Conflict, UndoResult } from './tally.ts';

@@ -1,6 +1,9 @@
 import { listWrites, type Send, type Written } from './history.ts';
 
-/** Returns the writes of the change sets with this ID, newest first, and the organizations that have one. */
+/**
+ * Returns the writes of a change set (a group of writes with one ID), newest first. Several organizations can use the
+ * same ID, so it also returns the organizations to which the writes belong.
+ */
 export async function findChangeSet(
   send: Send,
   changeSet: string,

@@ -1,4 +1,4 @@
-/** Reads change sets and their writes, for the command line and the web app. */
+/** Reads change sets (groups of writes with one ID) from the API's history, for the command line and the web app. */
 
 import { readReason } from '../../lib/describe-problem.ts';
 import { toRevision } from '../../lib/entity-tag.ts';
@@ -29,7 +29,7 @@ export async function read<Body>(send: Send, path: string): Promise<Body | undef
   return response.ok ? ((await response.json()) as Body) : undefined;
 }
 
-/** Browsers have six connections to a server. */
+/** Limits concurrent reads to the six connections that a browser opens to one server. */
 const readsAtOnce = 6;
 
 export async function readEach<Item, Value>(items: readonly Item[], readOne: (item: Item) => Promise<Value>) {
@@ -50,7 +50,7 @@ export async function readStored(send: Send, objectId: string): Promise<StoredVe
   return { plan: (await response.json()) as Plan, revision: toRevision(response.headers.get('etag')) };
 }
 
-/** Returns the `objectId` of the plan that has an object; undefined if none has. */
+/** Returns the `objectId` of the plan that contains an object, such as a benefit; undefined if no plan does. */
 export async function readOwner(send: Send, objectId: string): Promise<string | undefined> {
   const { headers } = await get(send, `/v1/objects/${encodeURIComponent(objectId)}`);
   const owner = /\/([^/>]+)>; rel="up"/.exec(headers.get('link') ?? '')?.[1];

@@ -1,4 +1,7 @@
-/** Tells the writes that the store has kept from those that only the history has, because Redis has lost them. */
+/**
+ * Finds out which writes are lost. Redis stores the plans, and can lose writes, for example when it is restored from a
+ * backup. The history is stored separately, and may still list those writes.
+ */
 import { inGroups } from '../../lib/groups.ts';
 import { Lineage } from '../writes/lineage.ts';
 import { listRevisions, readEach, readStored, type Send, type Written } from './history.ts';
@@ -9,8 +12,9 @@ export const maxPlans = 20;
 const maxPageWrites = 100;
 
 /**
- * Returns these writes, and at least all that their plans have had since, newest first. It finds where to stop from
- * each write's `base` (the revision that it replaced) rather than from its time, because a clock can be set back.
+ * Returns these writes and all later writes to the same plans, newest first. Some older ones may be included. It finds
+ * where to stop from each write's `base` (the revision that it replaced) rather than from its time, because a clock can
+ * be set back.
  *
  * @param writes of one organization, to at most `maxPlans` plans
  */
@@ -18,7 +22,7 @@ export async function listSince(send: Send, writes: readonly Written[]): Promise
   const filter = { objectId: [...new Set(writes.map(({ objectId }) => objectId))], org: writes[0]?._org };
   const start = writes.reduce((least, { base, revision }) => Math.min(least, base ?? revision), Infinity);
   const found: Written[] = [];
-  // Usually, nothing has happened since, so that the writes and their bases are enough.
+  // Usually there are no later writes, so the first page only needs room for these writes and their bases.
   let limit = Math.min(writes.length + filter.objectId.length, maxPageWrites);
   for (let cursor: string | undefined; ; limit = maxPageWrites) {
     const page = await listRevisions(send, { ...filter, cursor, limit: `${limit}` });

@@ -1,4 +1,4 @@
-/** The IDs and names of change sets. */
+/** The IDs and names of change sets. A change set is a group of writes that can be undone together. */
 import { toHeaderText } from '../../../packages/planbase-client/change.ts';
 import { newId } from '../../../packages/planbase-client/retries.ts';
 import { isUndo } from '../writes/undo-id.ts';
@@ -13,7 +13,7 @@ export function toChangeHeaders(changeSet: string, name: string): Record<string,
 /** The prefix of the name that the web app's editor gives an undo of one plan. It is stored, so it must not change. */
 export const singlePlanUndo = 'Undid a change to ';
 
-/** Returns the name of the change that began a series of undos. */
+/** Returns the name of the original change: `Undo: New rates` and `Redo: New rates` both give `New rates`. */
 export const withoutUndo = (name: string): string => name.replace(/^(Undo|Redo): /, '');
 
 export function nameUndo(name = 'A change without a name'): string {

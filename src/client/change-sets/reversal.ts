@@ -1,11 +1,13 @@
 /**
- * Undoes any number of writes, in units that are undone whole or not at all. A unit is a plan with its variants, and
- * the plans with which it has exchanged an object.
+ * Undoes any number of writes, such as a change set (a group of writes with one ID). It works in "units," each of which
+ * is undone completely or not at all. A unit is a plan with its variants (versions such as on and off the exchange). If
+ * the change moved an object, such as a benefit, between plans, those plans form one unit.
  *
- * Everything is checked first, because only that finds the objects that have moved. A preview ends there. Most units
- * have one write of each variant, and go to the API's `undo` in batches. The others, and those that it refuses, are taken
- * alone: their result is calculated here, checked whole, and stored in as few steps as possible. Progress is kept only
- * in the history, so any process can resume.
+ * A dry run checks all units first, because only that finds the moved objects. A preview ends there.
+ *
+ * Most units have one write for each variant, and go to the API's `undo` action in batches. The other units, and those
+ * that the API refuses, are handled one at a time. Their final state is calculated here, validated, and stored in as
+ * few steps as possible. Progress is kept only in the history, so any process can resume.
  */
 
 import { groupBy } from '../../lib/group-by.ts';
@@ -33,8 +35,9 @@ export interface UndoOptions {
   /** Only finds out what would happen. */
   readonly isDryRun?: boolean;
   /**
-   * Continues the change set of an interrupted undo, so that undoing that one change set redoes the whole change. This is
-   * not the default, because `changeSet` is then known only after `run`, and programs for 1.2.0 may read it before.
+   * If an earlier undo of this change was interrupted, adds to that undo's change set instead of starting a new one.
+   * Undoing that single change set then redoes the whole change. This is not the default, because `changeSet` is then
+   * known only after `run`, and programs for 1.2.0 may read it before.
    */
   readonly continuesEarlier?: boolean;
 }
@@ -50,7 +53,7 @@ interface Pass {
   readonly tally: Tally;
 }
 
-/** A unit is calculated again if one of its plans changes before its first step. */
+/** How often a unit is tried. It is tried again if someone changes one of its plans before the undo has written any. */
 const maxAttempts = 5;
 
 export class Reversal {
@@ -97,7 +100,7 @@ export class Reversal {
   async run(onProgress?: (result: UndoResult) => void, signal?: AbortSignal): Promise<UndoResult> {
     const trails = await readTrails(this.#send, this.#edits, signal);
     if (this.#earlier === undefined) {
-      // An abort leaves the trails incomplete.
+      // After an abort, `trails` (the history of each plan) is incomplete, so it must not be used.
       if (signal?.aborted) return this.result;
       const undos = trails.flatMap((trail) => trail.undos);
       this.#earlier = new Set(undos.map(({ revision }) => revision));
@@ -164,7 +167,8 @@ export class Reversal {
   }
 
   /**
-   * Calculates the inverse changes for a unit. In the check pass, it also merges in the units that took its objects.
+   * Calculates the inverse changes for a unit. If the change moved one of the unit's objects to another unit, the check
+   * pass also merges the two units.
    */
   async #gather(pass: Pass, first: Unit) {
     const read = (objectIds: Unit) =>
@@ -241,8 +245,9 @@ export class Reversal {
 }
 
 /**
- * Returns the change set of the latest undo, to resume it. An undo of a single plan, or one after which the change
- * continued, does not count: it was a separate decision, which a redo must leave alone.
+ * Returns the change set of the latest undo, to resume it. Two kinds of undo are never resumed: an undo of a single
+ * plan, and an undo after which the original change made more writes. Each was a separate decision, which must stay in
+ * effect if the new undo is reversed later.
  */
 function findUndoToContinue(edits: readonly Written[], undos: readonly Written[]): string | undefined {
   const ofWholeChange = undos.filter(

@@ -25,8 +25,10 @@ export const isSame = (a: Version, b: Version): boolean => canonical(a ?? null) 
 export const listObjects = (plan: Version): string[] => (plan === undefined ? [] : listIds(tree, plan));
 
 /**
- * Returns, for each change, the plan without it and the newer ones. Consecutive changes are reversed as one: otherwise,
- * a later edit to one of the values in between would pass for a part of the undo.
+ * Returns, for each change, the plan with that change and all newer ones reversed.
+ *
+ * Consecutive changes are reversed as one. Suppose that they took a copay from 10 to 20 to 30, and someone later set it
+ * to 20. Reversed one at a time, that edit would look like a half-finished undo instead of a conflict.
  *
  * @param changes of one plan, newest first
  */
@@ -52,9 +54,9 @@ export interface Stop {
 }
 
 /**
- * Returns the steps that bring each plan to its oldest stop; undefined if two plans would share an object. An object
- * cannot move between plans within one transaction, so each step goes back as far as it can without needing an object
- * that another plan still has.
+ * Returns the steps that bring each plan to its oldest `Stop`; undefined if two plans would share an object, such as a
+ * benefit. An object cannot move between plans within one transaction. So each step goes back as far as it can without
+ * needing an object that another plan still has.
  */
 export function findSteps(present: Versions, stops: readonly Stop[]): Versions[] | undefined {
   const left = stops.toSorted((a, b) => b.revision - a.revision);

@@ -1,4 +1,8 @@
-/** Undoes plans that belong together: checks their result whole, and then stores it step by step. */
+/**
+ * Undoes the changes to a group of related plans. It first validates the final state of all of them in a dry run, and
+ * then writes it. Writing may take several steps, because an object, such as a benefit, must leave one plan before a
+ * later transaction can add it to another.
+ */
 
 import {
   type Fault,
@@ -15,9 +19,11 @@ import type { WayBack } from './way-back.ts';
 export const toUndo = ({ objectId, revision }: Written): Write => ({ action: 'undo', objectId, revision });
 
 /**
- * Returns the faults that have prevented the undo or its next step; none on success.
- * @param terms the transaction options. `room` is how many plans a dry run's earlier deletions would have freed under
- *   the organization's limit
+ * Returns the errors that stopped the undo, before or between its steps; an empty list on success.
+ *
+ * @param ways the calculated inverse change of each plan
+ * @param terms the transaction options. `room` is the net number of plans that a dry run would have deleted so far.
+ *   That many can be restored even if the API says that the organization has reached its limit on plans
  * @param record called with what is written or, in a dry run, would be
  */
 export async function undoInSteps(
@@ -33,7 +39,8 @@ export async function undoInSteps(
   const toWrites = (versions: Versions) =>
     ways.flatMap(({ trail: { objectId, writes } }): Write[] => {
       if (!versions.has(objectId)) return [];
-      // Unlike a `put`, the `undo` action can bring back a plan of any size, and IDs that have been reserved since.
+      // Prefer the API's `undo` action. A `put` refuses a plan that is too large, or that has an ID which is now
+      // reserved for another organization's imports. `undo` can restore both.
       if (writes.length === 1) return writes.map(toUndo);
       return [toWrite({ objectId, revision: revisions.get(objectId), plan: versions.get(objectId) })];
     });
@@ -43,7 +50,8 @@ export async function undoInSteps(
   const result = new Map(stops.map(({ objectId, plan }) => [objectId, plan]));
   for (const [objectId, plan] of result)
     if (isSame(plan, currentPlans.get(objectId))) result.delete(objectId);
-  // Ignore that an object belongs to another plan if that plan is undone, too, so that one of the steps frees it.
+  // The dry run reports an error if an object still belongs to another plan. Ignore that error if the other plan is in
+  // this group, because one of the steps will free the object.
   const remains = ({ owner = '' }: Fault) => steps === undefined || !currentPlans.has(owner);
   const growth = countPlans(new Map([...currentPlans, ...result])) - countPlans(currentPlans);
   for await (const answer of transactInParts(send, toWrites(result), { ...terms, isDryRun: true }))

@@ -1,14 +1,17 @@
 /** Counts what an undo does, from the answers to its transactions. */
 import type { Item } from '../writes/transact.ts';
 
-/** A plan that cannot be undone, so that all its variants stay as they are. */
+/**
+ * A plan that cannot be undone. All its variants stay as they are. Variants are the versions of a plan, such as on and
+ * off the exchange, each with its own `objectId`.
+ */
 export interface Conflict {
-  /** The `objectId` without a variant. */
+  /** The `objectId` without the variant's suffix, such as `-01`. */
   readonly plan: string;
   /** The IDs of the plan's variants that the change wrote. */
   readonly objectIds: readonly string[];
   readonly reason: string;
-  /** Whether the conflict arose between the steps of an undo that takes several. */
+  /** Whether a part of the plan's change was already undone when the conflict arose. */
   readonly isPartlyUndone: boolean;
 }
 

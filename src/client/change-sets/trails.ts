@@ -1,4 +1,7 @@
-/** What has happened to the plans of a change since it was made. Values alone cannot tell an undo from a later edit. */
+/**
+ * Reads from the history what has happened to each plan since a change was made. An undo needs this, because a plan's
+ * current values do not show whether an earlier undo or someone's edit has set them.
+ */
 import { groupBy } from '../../lib/group-by.ts';
 import { inGroups } from '../../lib/groups.ts';
 import type { Lineage } from '../writes/lineage.ts';
@@ -17,11 +20,14 @@ export interface Trail {
   readonly edit: Written | undefined;
 }
 
-/** Returns what names a write's change: the ID of its change set, or else its revision. */
+/** Returns the ID of a write's change set (the group of writes to which it belongs), or else its revision. */
 export const toChangeId = ({ statedByClient, copyOf, revision }: Written): string =>
   statedByClient?.changeSet ?? `${copyOf ?? revision}`;
 
-/** Leaves out repairs, and the copies that `recover` has made of other writes in the list. Sorts the newest first. */
+/**
+ * Returns the writes that are real edits, newest first. It leaves out `repair` operations. The `recover` command
+ * restores a lost write as a copy, which is also left out if its original is in the list.
+ */
 export function listEdits(writes: readonly Written[]): Written[] {
   const revisions = new Set(writes.map(({ revision }) => revision));
   return writes
@@ -60,7 +66,7 @@ export async function readTrails(
       }
       const standing = listStanding(listEdits(since).sort((a, b) => toPlace(b) - toPlace(a)));
       const later = standing.filter((write) => toPlace(write) > toPlace(own[0]));
-      // A change set may go on after an undo, which has then reversed its older writes.
+      // A change set can get more writes after it was undone. Skip the writes before that undo: they are reversed.
       const start = toPlace(standing.slice(later.length).find(undoes));
       const writes = own.filter((write) => toPlace(write) > start);
       return { objectId, writes, undos: later.filter(undoes), later };
@@ -68,14 +74,15 @@ export async function readTrails(
     found.push(...read);
   }
   const begun = found.reduce((least, { undos }) => Math.min(least, ...undos.map(toPlace)), Infinity);
-  // Undoing a later change is how a conflict is resolved, so that is no edit.
+  // Users resolve a conflict by undoing the later change. Such an undo must not count as a new conflicting edit.
   const isEdit = (write: Written) => toPlace(write) > begun && !isUndo(toChangeId(write));
   return found.map(({ later, ...trail }) => ({ ...trail, edit: later.find(isEdit) }));
 }
 
 /**
- * A write that was lost while the clock was ahead can have a higher revision than the copy that `recover` made of it,
- * and than later writes. Yields such revisions, each with a number that sorts it just before the copy.
+ * Corrects the order of recovered writes. If the clock was ahead when a write was made and then lost, its revision can
+ * be higher than that of the copy that `recover` made, and than later writes. Yields each such revision with a sort key
+ * that places it just before the copy.
  */
 function* placeOriginals(writes: readonly Written[], lineage: Lineage): Generator<[number, number]> {
   for (const { revision: copy, copyOf } of writes) {

@@ -1,4 +1,7 @@
-/** Finds out which changes of a list have been undone. */
+/**
+ * Finds out which changes of a list have been undone. A change is a single write, or a change set: a group of writes
+ * with one ID. An undo is itself a change set, and undoing it is a "redo."
+ */
 import { groupBy } from '../../lib/group-by.ts';
 import {
   type ChangeSet,
@@ -92,8 +95,8 @@ export async function readUndone<Change extends Listed>(
 }
 
 /**
- * Returns the IDs of the other undos that a redo must also reverse. There are several if they ran at the same time, or if
- * version 1.3.0 or an earlier one resumed an undo.
+ * A change may have been undone by several change sets, all of which a redo must reverse. Given one of them, returns
+ * the IDs of the others. There are several if undos ran at the same time, or if 1.3.0 or earlier resumed an undo.
  *
  * @param write of the undo to reverse
  */
@@ -103,12 +106,12 @@ export async function readOtherParts(send: Send, write: Written): Promise<string
   if (id === undefined) return [];
   const [last] = (await listRevisions(send, { changeSet: id, org, limit: '1' })).items;
   if (last === undefined) return [];
-  // The count only decides whether the undos are whole, which does not matter here.
+  // `writeCount` is a placeholder. It only affects `isWhole`, which is not used here.
   const change = { id, org, at: last.at, writeCount: 0 };
   const undone = (await readUndone(send, [change], toListed)).get(toKey(change));
   const parts = undone ? [undone.by, ...(undone.earlier ?? [])] : [];
   const ids = parts.map((part) => part.id);
-  // An undo that has been redone is no part of a later one.
+  // If this undo is not in the list, it has already been reversed, and the listed undos are unrelated to it.
   return ids.includes(own) ? ids.filter((part) => part !== own) : [];
 }
 
@@ -155,7 +158,7 @@ async function listUndos(send: Send, from: string): Promise<ChangeSet[]> {
   const found = new Map<string, ChangeSet>();
   for (let to: string | undefined; ; ) {
     const { items, isComplete } = await listChangeSets(send, { from, to, isUndo: 'true' });
-    // A change set that took long is on several pages.
+    // A long-running change set can appear on several pages, so continue from the last one that is new.
     const last = items.findLast((set) => !found.has(toKey(toListed(set))));
     for (const set of items) found.set(toKey(toListed(set)), set);
     if (isComplete || last === undefined) return [...found.values()];

@@ -56,7 +56,7 @@ export async function readWayBack(send: Send, trail: Trail): Promise<WayBack> {
 const describeEdit = (edit: Written | undefined): string =>
   `${edit?.actorName ?? edit?.actor ?? 'Someone'} wrote the plan after an earlier undo of this change. Undo that write first, or edit the plan.`;
 
-/** Returns the objects that have left a plan, each with the plan that has it now. */
+/** Returns the objects, such as benefits, that a plan no longer has, each with the plan that has it now. */
 export async function readMoves(send: Send, { changes, stored }: WayBack) {
   const gone = new Set(changes.flatMap(({ before }) => listObjects(before)));
   for (const id of listObjects(stored.plan)) gone.delete(id);

@@ -95,7 +95,10 @@ export async function* requireUtf8(source: Chunks): AsyncGenerator<string, void,
 /** Limits a Windows-1252 file, which is converted in memory. */
 const maxWindowsBytes = 64 * 2 ** 20;
 
-/** Returns a text file that is not in Unicode as UTF-8, taking it for Windows-1252, which Excel saves as "CSV". */
+/**
+ * Converts a file from Windows-1252, the encoding of Excel's "CSV", to UTF-8. Returns undefined if the file is already
+ * in Unicode, is binary, or is too large.
+ */
 export async function fromWindows1252(file: NamedFile): Promise<NamedFile | undefined> {
   if (file.size > maxWindowsBytes) return undefined;
   const bytes = new Uint8Array(await file.arrayBuffer());
@@ -119,7 +122,7 @@ export async function peek(
   while (!isEnough(beginning)) {
     const { done, value } = await rest.next();
     if (done === true) break;
-    // The first chunk is usually enough, and may be large.
+    // Avoid copying the first chunk, which is usually enough, and may be large.
     beginning = beginning.length === 0 ? value : concat(beginning, value);
   }
   async function* whole() {

@@ -31,7 +31,7 @@ export function parseInPlace(
   const written = Uint8Array.from(bytes);
   for (const at of lineBreaks) written[at] = lineFeed;
   const describe: JsonMessages['ambiguous'] = ({ line, column, problem }) => {
-    // Other plans may precede this one in its first line.
+    // The plan may begin in the middle of a line of the file, so in its first line, the file's column is unknown.
     const within =
       line === 1 && origin !== undefined ? `character ${column} of the plan` : `column ${column}`;
     return `at line ${firstLine + line - 1}, ${within}, ${problem}`;

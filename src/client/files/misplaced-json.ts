@@ -22,7 +22,7 @@ export const planMark = /"planCostShares"\s*:\s*\{/;
 /** Says what to do if the first plan is inside another object, as in `{"data": […]}`. */
 export function explainWrapper(beginning: string): string | undefined {
   const path = findFirstPlan(beginning);
-  // An export with revisions has each plan under `plan`.
+  // An export with revisions has each plan under `plan`. That is a supported format, so it is not reported.
   const isWrapped = path.some(
     (step, at) => typeof step === 'string' && (step !== 'plan' || at < path.length - 1),
   );

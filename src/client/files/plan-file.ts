@@ -37,7 +37,10 @@ export class PlanFile {
     this.#maxBytes = maxBytes;
   }
 
-  /** Whether the file is an export whose last checkpoint says `complete`. Known once all lines are read. */
+  /**
+   * Whether the file is a complete export. Exports have checkpoint lines between their plans, the last of which says
+   * `complete`. Known once all lines are read.
+   */
   get isComplete(): boolean {
     return this.#lastMark?.complete === true;
   }
@@ -50,8 +53,8 @@ export class PlanFile {
   }
 
   /**
-   * Yields each plan: one line of NDJSON, or one object of a list or of text with line breaks in it, whose `number` then
-   * counts the plans.
+   * Yields each plan as one line. For NDJSON, `number` counts the lines. For a JSON array or indented JSON, it counts
+   * the plans.
    *
    * @throws {ExplainedError} if the file does not begin like JSON, or has its plans inside another object
    */
@@ -73,7 +76,7 @@ export class PlanFile {
         : splitJson(rest, this.#maxBytes);
     for await (const line of lines) {
       const bytes = line.bytes?.at(-1) === comma ? line.bytes.subarray(0, -1) : line.bytes;
-      // A comma on a line of its own leaves a blank line, which the API would not answer.
+      // A comma on a line of its own leaves a blank line. Skip it, because the API returns no result for blank lines.
       if (bytes?.every(isBlank)) continue;
       if (this.#isMark(bytes)) continue;
       const origin = line.origin && { ...line.origin, firstLine: this.#skippedLines + line.origin.firstLine };

@@ -13,8 +13,9 @@ const closeBrace = 0x7d;
 const between: ReadonlySet<number> = new Set(new TextEncoder().encode(' \t\r\n,[]\uFEFF'));
 
 /**
- * Yields the objects of a JSON text of any length, whether they are in a list or follow each other, each on one line.
- * Checks no syntax: the API does. A string cannot contain a line break, so a damaged object ends there at the latest.
+ * Splits a JSON text of any length into its objects, and yields each as a single line. The objects may be in an array,
+ * or follow each other. Checking the syntax is left to the API. A JSON string cannot contain a line break, so an object
+ * with an unclosed string is cut off at the end of that line.
  */
 export async function* splitJson(
   source: Chunks,

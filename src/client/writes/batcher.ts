@@ -12,7 +12,10 @@ export interface Unit {
   readonly read: () => Promise<readonly Write[]>;
 }
 
-/** Half the size that the API takes, so that few transactions exceed its limit on objects. */
+/**
+ * The maximum JSON length of a batch. The API accepts twice as much, but also limits the number of objects in a
+ * transaction. At this length, few batches exceed that limit.
+ */
 const maxLength = 1_000_000;
 
 /** Commits units in as few transactions as the API allows. */

@@ -1,13 +1,14 @@
 /**
- * Decides which of a plan's revisions are lost: Redis once confirmed them, and then went on without them.
+ * Decides which of a plan's revisions are lost. A lost revision is in the history, but Redis (the store) has continued
+ * without it, for example after a restore from a backup.
  *
  * Each revision names the one that it replaced, its `base`. So the revisions form a tree, and the store has kept those
- * that are ancestors of its current revision. If `recover` has copied a lost revision (`copyOf`), the original and its
- * ancestors count as kept, too.
+ * that are ancestors of its current revision. If the `recover` command has copied a lost revision (`copyOf`), the
+ * original and its ancestors count as kept, too.
  *
- * A chain of links ends at a revision that the history lacks, and at the creation of a plan that Redis had forgotten.
- * That proves no loss, so the chain continues with the next older revision, unless the store is known to have skipped
- * it.
+ * A revision has no known base if the history lacks it, or if it created a plan of which Redis had no record. That does
+ * not prove that older revisions are lost. So its base is assumed to be the next older revision that the store is not
+ * known to have skipped.
  */
 
 export interface Link {
@@ -25,7 +26,7 @@ export interface Link {
 export type WasSkipped = (revision: number, later: number) => boolean;
 
 export class Lineage {
-  /** The stored revision, or the deletion of a plan that Redis has forgotten. */
+  /** The plan's revision in the store. If the store has none, the revision of its latest deletion that is not lost. */
   readonly current: number | undefined;
   /** The revisions that are not lost. */
   readonly kept: ReadonlySet<number>;

@@ -1,4 +1,4 @@
-/** Sends transactions, and tells the refusal of a plan from a failure of the API. */
+/** Sends transactions. Problems with the plans are returned as faults, whereas other API errors are thrown. */
 import { newId } from '../../../packages/planbase-client/retries.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { components } from '../../routes/generated/types.ts';
@@ -93,7 +93,7 @@ export async function transact(
   return { items: [], faults: all, problem, isFull, isTooLarge: !isFull };
 }
 
-/** Sends one transaction if that can hold the writes, and otherwise their halves. */
+/** Sends the writes as one transaction. If they are too many or too large, splits them in half, recursively. */
 export async function* transactInParts(
   send: Send,
   writes: readonly Write[],

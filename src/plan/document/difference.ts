@@ -22,9 +22,11 @@ export interface Difference {
 export const maxChanges = 1_000;
 
 /**
- * Compares the content of two plans, or of two revisions of one. Ids, organizations and the order of lists do not count.
- * Benefits are matched by code. Those without one, and services, are matched by id, or by name between different plans.
- * In `custom`, every name and the order of a list do count. Takes linear time.
+ * Compares the content of two plans, or of two revisions of a plan, in linear time. It ignores differences in IDs,
+ * organizations, and the order of lists, except inside `custom`.
+ *
+ * Benefits are matched by code. Services, and benefits without a code, are matched by ID between revisions of one plan,
+ * and by name between different plans.
  */
 export function findDifference(from: Plan, to: Plan): Difference {
   const isSamePlan = from.objectId === to.objectId;
@@ -48,7 +50,7 @@ function* compareMembers(
 ): Generator<ValueChange, void> {
   const names = [...new Set([...Object.keys(from), ...Object.keys(to)])];
   const isList = (name: string) => Array.isArray(member(from, name) ?? member(to, name));
-  // Lists come last, so that the limit never hides the plan's own values.
+  // Lists come last, so that their changes cannot use up `maxChanges` before the plan's own values are compared.
   for (const name of [...names.filter((name) => !isList(name)), ...names.filter(isList)]) {
     if (ids.has(name) && !freeObjects.has(path)) continue;
     const [before, after] = [member(from, name), member(to, name)];

@@ -42,7 +42,10 @@ export function mergePlans(
   return { plan: isDerived ? withCopay(plan, findHighestCopay(plan)) : plan, conflicts };
 }
 
-/** Returns the highest copay of the benefits. As the plan's copay, it makes a maximum-copay filter cover them all. */
+/**
+ * Returns the highest copay of the benefits. Imports use it as the plan-level copay, so that a plan passes a filter on
+ * the maximum copay only if all its benefits do.
+ */
 export const findHighestCopay = ({ benefits = [] }: Pick<Plan, 'benefits'>): number =>
   Math.max(0, ...benefits.map(({ copay = 0 }) => copay));
 

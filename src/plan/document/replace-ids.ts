@@ -1,8 +1,8 @@
 import type { Plan } from '../types.ts';
 
 /**
- * Returns a copy of a plan with other IDs, also in children that only the server's contract knows. A custom field named
- * `objectId` stays.
+ * Returns a copy of a plan with each `objectId` replaced, at any depth. That includes kinds of children that the server
+ * knows and this code does not. A custom field named `objectId` is user data, and stays.
  */
 export function replaceIds(plan: Plan, replace: (id: string) => string): Plan {
   const customs = new Set<unknown>();

@@ -13,7 +13,10 @@ export const obstacles = {
   deleted: 'The plan was deleted. Undo its deletion first.',
 } as const;
 
-/** Takes a change out of the present plan, and keeps later changes. A version is undefined if there is no plan. */
+/**
+ * Undoes the change from `before` to `after` in the `present` plan, and keeps later changes. An argument is undefined
+ * if the plan did not exist at that time.
+ */
 export function reverseChange(
   before: Plan | undefined,
   after: Plan | undefined,
