@@ -1,6 +1,9 @@
 import { delay } from '../lib/delay.ts';
 
-/** One request to index a plan: a change from an unacknowledged message, or a plan claimed from Redis. */
+/**
+ * One request to index a plan: a change from an unacknowledged message, or a plan that the consumer has claimed
+ * (leased) directly from Redis.
+ */
 export interface Delivery {
   /** The plan to write. */
   readonly key: string;
@@ -143,8 +146,8 @@ export class BatchBuffer {
     { waitMs = 0, collectUntil = 0, lingerMs = 0 }: TakeOptions = {},
   ): Promise<DeliveryGroup[]> {
     if (this.#groups.size === 0) await this.#wait(waitMs, () => this.#groups.size > 0);
-    // Round up, because timers count whole milliseconds. If the wait ended just before the refresh is due, the bulk
-    // request would not include the refresh.
+    // Round up, because timers count whole milliseconds. If the wait ended just before `collectUntil`, when the next
+    // index refresh is due, the bulk request would not include the refresh.
     const collectMs = Math.ceil(collectUntil - performance.now());
     if (this.#groups.size > 0 && collectMs > 0) {
       await this.#wait(collectMs, () => this.#isComplete());

@@ -15,8 +15,8 @@ import type { StallReporter } from './stall-reporter.ts';
 
 /*
  * The loop of a search consumer, which writes plans to the index in batches. They come from RabbitMQ messages, or are
- * claimed from Redis. Each lane (work queue) has its own loop: `quick` for small writes, and `bulk` for large plans and
- * backlogs.
+ * claimed (leased) directly from Redis. Each lane (work queue) has its own loop: `quick` for small writes, and `bulk`
+ * for large plans and backlogs.
  *
  * 1. Take a batch of waiting changes, grouped by plan, and write it in one bulk request ("bulk" for short).
  * 2. Refresh the index, and mark as searchable in Redis everything that was written before the refresh began.
@@ -171,7 +171,8 @@ export class BatchLoop {
       await delay(Math.max(Math.min(this.#resumesMs, refreshDueMs) - nowMs, 0), this.#signal);
       return [];
     }
-    // The broker may have taken back all the changes that were failing.
+    // Nothing is left to write, so the loop is not stuck. This happens without any successful write if the broker has
+    // taken back all the changes that were failing.
     if (this.#retries.isEmpty && this.#unacknowledged.length === 0 && this.#buffer.isEmpty)
       this.#tryingSinceMs = undefined;
     const { plans } = this.#budget.limits;

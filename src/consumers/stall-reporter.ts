@@ -13,7 +13,7 @@ export interface StallDeps {
 
 /**
  * Reports that a part of this process is stalled because a dependency fails: in the log, in the metrics, and while it
- * lasts in getPipeline.
+ * lasts in `GET /v1/pipeline`.
  */
 export class StallReporter {
   readonly #store: Store;

@@ -1,9 +1,11 @@
 /**
- * Erases revisions from the history.
+ * Erases revisions from the history, the Elasticsearch index that keeps every version of every plan.
  *
- * It never touches the stream of changes, and so skips the revisions that are still there: a replay would bring them
- * back. A plan's deletion is erased after its earlier revisions, or `recover` would take the plan for a lost one. So it
- * is safe to interrupt.
+ * Recent revisions are also in the Redis stream of changes, which this code never touches. They are skipped, because
+ * the next replay of the stream into the history would bring them back.
+ *
+ * A plan's deletion is erased only after its earlier revisions, which makes an erasure safe to interrupt. In the other
+ * order, the history could show a plan that Redis lacks, and the `recover` command would take that plan for a lost one.
  */
 import type { Engines } from '../engines.ts';
 import { type Candidate, deleteRevisions, readCandidates } from '../es/history-erasure.ts';
@@ -26,7 +28,11 @@ export interface Selection {
 /** `needed`: a plan's current revision, or its state at the cutoff. `recent`: still in the stream. */
 type Fate = 'erased' | 'needed' | 'recent';
 
-/** A change set (a group of related writes) can span a cutoff. This is the longest pause assumed between its writes. */
+/**
+ * A change set (a group of related writes) may have writes on both sides of the cutoff, and then loses only some. So
+ * the history is recorded as possibly incomplete until this long after the cutoff. It is the longest pause that is
+ * assumed between the writes of a change set.
+ */
 const changeSetMs = 7 * 86_400_000;
 
 /** Returns the number of selected revisions by their fate. Throws `Failure`. */
@@ -36,7 +42,8 @@ export async function eraseHistory(
   { isPreview, signal }: { readonly isPreview: boolean; readonly signal: AbortSignal },
 ): Promise<Record<Fate, number>> {
   await untilComplete(store, signal);
-  // The history can also have revisions from before a loss of Redis, which the stream has never had.
+  // No revision up to `trimmed` is in the stream, so those can be erased. Either they were trimmed from it, or they
+  // were written before Redis lost all its data. `readBirth` returns the first number that the current Redis issued.
   const trimmed = Math.max((await readFirstChanges(store)).position, Number(await readBirth(store)) - 1);
   // API processes may serve trimmed changes from memory for up to `freshMs`, so do not return before that.
   const forgotten = isPreview ? undefined : Bun.sleep(freshMs);

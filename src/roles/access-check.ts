@@ -19,8 +19,9 @@ export interface Dependency {
  *   untried ── it works, or has an outage ──► passed
  *      └────── it refuses ──► refused ── it works ──► passed
  *
- * An outage does not end a refusal, or one lost packet would let the process in. What has passed is never tried again:
- * a later refusal hits all processes alike, and they should go on serving what they can.
+ * A dependency that has refused the process does not pass by having an outage. Otherwise, one lost packet would make
+ * the misconfigured process ready. What has passed is never tried again: a later refusal hits all processes alike, and
+ * they should go on serving what they can.
  */
 export class AccessCheck {
   readonly #logger: Logger;

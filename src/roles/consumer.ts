@@ -29,7 +29,10 @@ import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
 
 const bulkTimeoutMs = 20_000;
-/** This many waiting changes in the quick lane count as a backlog. Steady writes always leave a few waiting. */
+/**
+ * This many waiting changes in the quick lane (the work queue for small writes) count as a backlog. Steady writes
+ * always leave a few waiting.
+ */
 const minBacklog = 100;
 /** If connecting to Redis takes longer than this at startup, the process reports a stall and keeps trying. */
 const connectMs = 2_000;
@@ -84,8 +87,9 @@ export async function runConsumerRole(
     search,
     logger,
     buffers,
-    // Any recent batch of the bulk lane counts as a backlog. Its buffer's size would mislead, because the loop takes
-    // out more large plans than fit into one request, and puts the rest back only afterward.
+    // Any recent batch of the bulk lane (the work queue for large plans and backlogs) counts as a backlog. Its buffer's
+    // size would mislead, because the loop takes out more large plans than fit into one request, and puts the rest back
+    // only afterward.
     hasBacklog: () =>
       performance.now() < buffers.bulk.lastTakenMs + config.sweepAfterMs || buffers.quick.size >= minBacklog,
     bulks: measureBulks(metrics),

@@ -36,8 +36,8 @@ const connectMs = 2_000;
 const searchTimeoutMs = 5_000;
 
 /**
- * Runs the role `relay`: announces changes, moves dead letters to Redis and, if it has the lease, runs the sweeper.
- * Returns after a clean stop.
+ * Runs the role `relay`: publishes changes from Redis to RabbitMQ, and moves dead letters to Redis. One relay at a time
+ * also runs the sweeper, which removes outdated data. Returns after a clean stop.
  */
 export async function runRelay(
   config: Config,

@@ -41,7 +41,7 @@ export interface PlanRecord extends Omit<Revision, 'previous' | 'operation' | ke
   readonly body: string;
 }
 
-/** A change in the stream. */
+/** A committed write that is still in the Redis stream of changes. */
 export interface ChangeRecord extends Revision {
   readonly kind: 'change';
 }
@@ -227,7 +227,10 @@ export async function restoreLetter(store: Store, { fields }: LetterRecord): Pro
   await withRetries(() => call(store, 'restore', 'letter', ...fields));
 }
 
-/** One part of a market declaration; or an insurer's drug lists, or the drug names. */
+/**
+ * One part of a market declaration, such as an organization's ZIP codes for a state and year. With the kind `drugs`, it
+ * is an insurer's drug lists, or the drug names.
+ */
 export interface MarketRecord {
   readonly kind: 'market' | 'drugs';
   readonly org: string;

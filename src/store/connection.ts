@@ -132,7 +132,7 @@ function connect(
     }),
   };
   const redis: Redis = new Redis(redisUrl, all);
-  // Every write waits for the connection with a listener of its own.
+  // While the connection is down, each waiting write adds a listener, so turn off the warning about too many.
   redis.setMaxListeners(0);
   reportErrors(redis, logger);
   if (given !== undefined) raiseBarrier(redis, given);

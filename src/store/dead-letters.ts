@@ -95,8 +95,9 @@ export async function readDeadLetter(
 }
 
 /**
- * Makes the plan or revision of a letter pending again, and removes the letter. Returns the letter; `unreadable` if it
- * names neither, so that it can only be dropped; undefined if there is none. Throws `Failure('unavailable')`.
+ * Redrives a letter: queues its plan or revision for indexing again, and removes the letter. Returns the letter;
+ * `unreadable` if it names neither, so that it can only be dropped; undefined if there is none. Throws
+ * `Failure('unavailable')`.
  */
 export async function redriveDeadLetter(
   store: Store,

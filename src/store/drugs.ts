@@ -1,4 +1,7 @@
-/** An organization's drug lists and drug names. Every function throws `Failure`. */
+/**
+ * An organization's drug lists (formularies: which drugs its plans cover) and drug names. Every function throws
+ * `Failure`.
+ */
 import { createHash } from 'node:crypto';
 import type { DrugLists, DrugNames } from '../plan/types.ts';
 import type { Store } from './connection.ts';
@@ -48,7 +51,7 @@ export const digestDrugNames = (json: string): string =>
 export const readDrugLists = (store: Store, name: MarketName, issuerId: string) =>
   read(store, name.org, toPrefix(name) + issuerId);
 
-/** Returns the insurers of a market that have lists. */
+/** Returns the insurers that have drug lists in a market (a state and plan year). */
 export async function listDrugInsurers(store: Store, name: MarketName): Promise<string[]> {
   const prefix = toPrefix(name);
   // The Lua function returns hash fields of the form `<state>:<year>:<issuerId>`.

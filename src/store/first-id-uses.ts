@@ -20,7 +20,10 @@ export async function countFirstIdUse(
   }
 }
 
-/** Deletes a closed scroll's count before it expires, so that the limit on open scrolls also limits these keys. */
+/**
+ * Deletes a closed scroll's count without waiting for it to expire. That way, the limit on open scrolls also limits the
+ * number of these keys.
+ */
 export function forgetFirstIdUses(store: Store, slotId: string): void {
   store.redis.del(toKey(store, slotId)).catch(() => {});
 }

@@ -156,7 +156,8 @@ export class GroupCommit {
   #refuseLate(queue: Waiting[]): Waiting[] {
     // Without a connection, each call fails at once, and tells its callers that Redis is unreachable.
     if (this.#store.redis.status !== 'ready') return queue;
-    // The shorter round trip counts, because a single stall says nothing about the next call.
+    // Estimate the arrival from the shorter of the last two round trips, because a single stall says nothing about the
+    // next call.
     const arrivalMs = Date.now() + Math.min(...this.#roundTripsMs);
     const inTime: Waiting[] = [];
     for (const waiting of queue) {

@@ -1,4 +1,7 @@
-/** When the history last lost revisions. It may lack some writes of any change set that began before that time. */
+/**
+ * When the history last lost revisions. It may lack some writes of any change set (a group of related writes) that
+ * began before that time.
+ */
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';

@@ -24,8 +24,9 @@ export function writeLossCheck(store: Store, check: Partial<LossCheck>): Promise
 }
 
 /**
- * Commits a plan as it is, with a reason: as a repair, or as a deletion for `org` if there is no such plan. Returns the
- * new revision; undefined if the plan no longer has the revision `stored`. Throws `Failure('unavailable')`.
+ * Records that an operator has accepted a lost write, by committing the plan unchanged with `reason`. If there is no
+ * such plan, it commits a deletion for `org` instead. Returns the new revision; undefined if the plan no longer has the
+ * revision `stored`. Throws `Failure('unavailable')`.
  */
 export async function confirmPlan(
   store: Store,

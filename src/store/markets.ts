@@ -20,7 +20,11 @@ const parts = [
 export const toField = ({ state, planYear }: MarketName, part: keyof Declaration): string =>
   `${state}:${planYear}:${part}`;
 
-/** Replaces the given parts of a market's declaration. Returns the write's sequence number. Throws `Failure`. */
+/**
+ * Replaces the given parts of a market's declaration. A market is an organization's plans for one state and year. Its
+ * declaration has the data that quotes need besides the plans, such as ZIP codes. Returns the write's sequence number.
+ * Throws `Failure`.
+ */
 export async function writeDeclaration(store: Store, name: MarketName, given: Declaration): Promise<string> {
   const required = given.benchmarkPlans?.flatMap(({ objectIds }) => objectIds) ?? [];
   const fields = parts.flatMap((part) =>
@@ -117,7 +121,8 @@ const maxUnindexed = 100_000;
 export async function readUnindexed(store: Store, org: string | undefined): Promise<Set<string>> {
   const ids = new Set<string>();
   // Plans move between these sets during the scan, so the order matters, and `failed` is read twice. A `doubted` plan
-  // (one that a replaced index may lack) can become pending, a pending one can fail, and a failed one can be retried.
+  // (one that a replaced index may lack) can become pending (queued for indexing), a pending one can fail, and a failed
+  // one can be retried.
   for (const set of ['doubted', 'failed', 'pending', 'failed']) {
     let cursor = '0';
     do {

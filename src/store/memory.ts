@@ -8,8 +8,8 @@ const tightShare = 0.9;
 const maxMemoryAgeMs = 500;
 
 /**
- * Measures the memory again if the last measurement is too old. Resolves when the newest measurement is known; also if
- * Redis does not answer, which the commit reports itself.
+ * Measures the memory again if the last measurement is too old. Resolves when the newest measurement has ended. It
+ * never rejects: if Redis does not answer, the commit that follows reports that.
  */
 export function refreshMemory(store: Store): Promise<void> {
   const nowMs = performance.now();

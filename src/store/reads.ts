@@ -94,8 +94,8 @@ export async function checkChangeToken(store: Store, token: string | undefined):
 }
 
 /**
- * Reads the indexing progress of a plan that the caller may see. That works for a deleted plan, too, until the sweeper
- * removes its record. Throws `Failure('unavailable')`.
+ * Reads the indexing progress of a plan that the caller may see. That works for a deleted plan, too, until the periodic
+ * cleanup removes its record. Throws `Failure('unavailable')`.
  */
 export async function readIndexing(
   store: Store,
@@ -148,8 +148,8 @@ export async function readPendingPlans({ redis, names }: Store, plans: readonly 
 }
 
 /**
- * Reads the oldest pending revision of each scope, in one call; infinite if there is none. The projection (`search` or
- * `history`) has processed all earlier revisions. Throws `Failure('unavailable')`.
+ * Reads the oldest unindexed revision of each scope, in one call; infinite if there is none. The projection (`search`
+ * or `history`) has processed all earlier revisions. Throws `Failure('unavailable')`.
  *
  * @param scopes each `[projection, org]` as JSON, with an empty org for all organizations
  */

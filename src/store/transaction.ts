@@ -23,7 +23,10 @@ export interface TransactionWrite extends Pick<Write, 'facts'> {
   readonly base?: string;
 }
 
-/** Plans to add to a market's `optionalPlans`. */
+/**
+ * Plans to add to a market's `optionalPlans`. They count toward the benchmark premium for the tax credit, but are never
+ * reported as missing.
+ */
 export interface OptionalPlans {
   readonly market: MarketName;
   readonly objectIds: readonly string[];

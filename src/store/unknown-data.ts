@@ -1,6 +1,6 @@
 /**
- * Finds data that a newer version has left in the store. A backup would lack it, so none is made. Fields of `state` do
- * not count: they hold the progress of processes, which no backup has.
+ * Finds data that a newer version has left in the store. A backup would lack it, so none is made. Fields of the hash
+ * `state` are not checked, because they hold the progress of processes, which no backup has.
  */
 import { Failure } from '../lib/failure.ts';
 import type { Store } from './connection.ts';

@@ -16,9 +16,9 @@ import { type Letter, toLetters } from './letter.ts';
  *     ▲ │ none                ▲ │ no room, or Redis is unreachable
  *     └─┘ after a delay       └─┘ after a delay
  *
- * Every relay drains, one message at a time. While Redis has no room, dead letters stay in RabbitMQ, and none is lost.
- * On SIGKILL between storing and acknowledging, RabbitMQ redelivers the message. It is still stored only once, because
- * the id of a letter follows from its queue and its message.
+ * Every process with the role `relay` runs the drain, one message at a time. While Redis has no room, dead letters stay
+ * in RabbitMQ, and none is lost. On SIGKILL between storing and acknowledging, RabbitMQ redelivers the message. It is
+ * still stored only once, because the id of a letter follows from its queue and its message.
  */
 
 interface DrainDeps extends DeadLetterBounds, StallDeps {

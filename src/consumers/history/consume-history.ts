@@ -18,8 +18,9 @@ import { type BatchDeps, storeRevisions } from './history-batch.ts';
  *      ▲ │ none                  └── an engine fails ──► backing off ──► claiming
  *      └─┘ after the next change
  *
- * Redis knows which revisions are pending, so the loop needs no queue, and has nothing to acknowledge. On SIGKILL its
- * claim expires, and another consumer stores the revisions again, which is harmless.
+ * Redis knows which revisions are pending (not in the history yet), and the loop claims (leases) them there. So it
+ * needs no queue, and has nothing to acknowledge. On SIGKILL its claim expires, and another consumer stores the
+ * revisions again, which is harmless.
  *
  * A bulk request costs Elasticsearch about as much for one revision as for many. So there is at most one in five
  * seconds, unless a client waits, or there is a backlog. For the same reason, requests start at full size, and shrink

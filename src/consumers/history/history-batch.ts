@@ -23,8 +23,9 @@ export interface BatchDeps extends BulkDeps {
 }
 
 /**
- * Writes claimed revisions to the history in one bulk request, marks them as stored in Redis, and ends the claim. Each
- * succeeds or fails independently. Throws if an engine fails; what was not marked is still pending.
+ * Writes the revisions that this consumer has claimed (leased) to the history index in one bulk request. Then marks
+ * them as stored in Redis, and ends the claim. Each revision succeeds or fails independently. Throws if an engine
+ * fails. Revisions that were not marked are claimed again later.
  */
 export async function storeRevisions(deps: BatchDeps, claimed: Claimed): Promise<void> {
   const { store, projecting, logger } = deps;
@@ -44,7 +45,8 @@ export async function storeRevisions(deps: BatchDeps, claimed: Claimed): Promise
     projecting.recordVisible(revisions.map(({ revision }) => revision));
   }
   if (failure === undefined) return;
-  // If the index was deleted, create it again: otherwise the stream would grow without limit.
+  // If the index was deleted, create it again. The Redis stream keeps each change until the history has it, and would
+  // otherwise keep growing.
   await failpoint('history.index', () => restoreIndex(deps)).catch(() => {});
   throw failure;
 }

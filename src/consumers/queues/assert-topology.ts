@@ -6,9 +6,9 @@ const timeoutMs = 10_000;
 const closeTimeoutMs = 1_000;
 
 /**
- * Creates the missing parts of the topology, and all bindings, with Rascal. It asserts them only when it connects, so
- * this needs a connection of its own. If that fails, Rascal leaves the connection open (seen: 21.0), and the signal
- * closes it.
+ * Creates the missing parts of the RabbitMQ topology (the exchange and the queues), and all bindings, with Rascal.
+ * Rascal asserts (declares) them only when it connects, so this function needs a connection of its own. If that fails,
+ * Rascal leaves the connection open (seen: 21.0), and the signal closes it.
  */
 export async function assertTopology(deps: RascalDeps, missing: Missing): Promise<void> {
   const closing = new AbortController();

@@ -113,7 +113,7 @@ export class Broker {
   }
 }
 
-/** Publishes announcements as one message to a lane. Rejects as `Broker.publish` does. */
+/** Publishes announcements of changed plans as one message to a lane (work queue). Rejects as `Broker.publish` does. */
 export function announce(broker: Broker, announcements: readonly Announcement[], lane: Lane): Promise<void> {
   return broker.publish(routingKeys[lane], toMessageContent(announcements));
 }

@@ -14,9 +14,9 @@ const confirmTimeoutMs = 10_000;
 const connectTimeoutMs = 5_000;
 const vhost = '/';
 /**
- * This process's consumer priority in the quick lane. The broker delivers to the consumer with the highest priority
- * until that one has `prefetch` messages. One process with all messages needs fewer bulk requests and refreshes than
- * several with a part each.
+ * This process's consumer priority in the quick lane, the work queue for small writes. The broker delivers to the
+ * consumer with the highest priority until that one has `prefetch` messages. One process with all messages needs fewer
+ * bulk requests and refreshes than several with a part each.
  */
 const priority = Math.floor(Math.random() * 1_000_000);
 

@@ -49,7 +49,8 @@ export function deadLetter(broker: Broker, held: Held, reason: string): Promise<
 }
 
 /**
- * Gives up on a message: requests repairs of its plans, so that consumers claim them from Redis, and acknowledges it.
+ * Gives up on a message, and acknowledges it. First requests a repair of its plans, so that consumers get them directly
+ * from Redis, without a message.
  */
 export function leaveToClaims(
   store: Store,

@@ -19,14 +19,14 @@ import { type Lane, workQueue } from './topology.ts';
  *
  * A subscription is lost when the broker cancels it, or when its connection, channel or queue is gone. As after a
  * SIGKILL, the broker then redelivers all unacknowledged messages. Those that wait are dropped from the buffer; those
- * in flight are still processed, but not acknowledged. If the queue was deleted with its messages, their plans are
- * still pending in Redis, and are claimed.
+ * in flight are still processed, but not acknowledged. If the queue was deleted with its messages, Redis still lists
+ * their plans as not indexed, and consumers claim (lease) them from there.
  */
 const maxBackoffMs = 2_000;
 /**
- * Number of deliveries after which a message is given up, and consumers claim its plans from Redis instead. One of them
- * may be crashing every consumer, and would delay the others. If restarts or a long outage were the cause, this is
- * harmless.
+ * Number of deliveries after which a message is given up, and consumers claim its plans from Redis instead. One of
+ * those plans may be crashing every consumer, and would delay the others. If restarts or a long outage were the cause,
+ * this is harmless.
  */
 const maxDeliveries = 10;
 
@@ -113,7 +113,8 @@ async function open(deps: SubscribeDeps, buffer: BatchBuffer, queue: string): Pr
   subscription.on('message', (message: Message, content: unknown, ackOrNack: AckOrNack) => {
     const changes = readAnnouncements(content);
     if (typeof changes === 'string') return rejectUnreadable(message, ackOrNack, changes);
-    // The retry of a rejected plan must keep its message, because claims skip failed plans.
+    // Never give up on a message that retries a plan which the index has rejected. Consumers do not claim such plans
+    // from Redis, so only this message can retry it.
     if (countDeliveries(message.properties) >= maxDeliveries && !isRepeated(message.properties)) {
       logger.warn(
         { queue, changes: changes.length },

@@ -22,8 +22,9 @@ import { declarations, listBindings, type QueueDeclaration } from './topology.ts
  * the first missing queue, so the checks use amqplib. AMQP cannot check bindings, so each check binds all queues again,
  * which does nothing if they are bound.
  *
- * Before a missing queue is created, its loss is recorded in Redis, which makes rejected plans pending again if their
- * retries were lost. On SIGKILL after that, the queue is still missing, and the next check finds it.
+ * Before a missing queue is created, its loss is recorded in Redis. If the queue held retries or dead letters, Redis
+ * then queues the rejected plans for indexing again. On SIGKILL after that, the queue is still missing, and the next
+ * check finds it.
  *
  * The record also tells other processes to subscribe again. RabbitMQ does not always cancel the consumers of a deleted
  * quorum queue (seen: 3.10): such a consumer gets no messages from the new queue, and blocks those that it has. Only

@@ -6,8 +6,8 @@ import type { Names } from '../../names.ts';
  */
 
 /**
- * The lanes, each with a work queue. Large plans, and plans of an organization with a backlog, use the bulk lane, so
- * that they do not delay others.
+ * Changes reach the search consumers in two lanes, each with its own work queue. Large plans, and plans of an
+ * organization with a backlog, use the bulk lane, so that they do not delay others.
  */
 export const lanes = ['quick', 'bulk'] as const;
 export type Lane = (typeof lanes)[number];

@@ -27,9 +27,9 @@ interface BrokerDeps {
 }
 
 /**
- * Deletes the queues of a store that was upgraded from format 1. Their names had no prefix. Nobody consumes them, but
- * the exchange would fill them. Their messages may be lost: everything that they announce is still pending or failed in
- * Redis, and the creation of the new queues starts new attempts.
+ * Deletes the queues of a store that was upgraded from the first data format. Their names had no prefix. Nobody
+ * consumes them, but the exchange would fill them. Their messages are not needed: Redis still lists every change that
+ * they announce as unindexed or rejected, and the creation of the new queues starts new attempts.
  */
 export async function deleteFormerQueues({
   store,

@@ -153,12 +153,12 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
 ];
 
 /**
- * Registers the gauges of the state that all processes share, read as one snapshot. Only the relay that holds the
- * sweeper's lease reports them, so that sums over all processes are correct. They are absent while Redis is
- * unreachable.
+ * Registers the gauges of the state that all processes share, read as one snapshot. Only one process, the relay that
+ * holds the lease for cleanup work (`sweeper.ts`), reports them, so that sums over all processes are correct. They are
+ * absent while Redis is unreachable.
  *
  * @param leading whether this process holds that lease
- * @param streamBytes maximum size of the stream
+ * @param streamBytes maximum size of the Redis stream of changes
  */
 export function measurePipeline(
   metrics: Metrics,

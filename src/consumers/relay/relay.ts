@@ -35,8 +35,10 @@ import { type StallDeps, StallReporter } from '../stall-reporter.ts';
  * in the group, and another relay takes them over after `takeOverAfterMs`. Announcing a change twice is harmless,
  * because consumers read the current state. Between two reads, the relay also trims the stream.
  *
- * Changes from one read share messages if they use the same lane. After a read of several changes, the relay waits for
- * `gatherMs`, so that the next message has more of them, unless a client waits for one.
+ * There are two lanes (work queues): `quick` for small writes, and `bulk` for large plans and backlogs. Changes from
+ * one read share messages if they use the same lane. After a read of several changes, the relay waits for `gatherMs`,
+ * so that the next message has more of them. It does not wait if a client is waiting for one of the changes to become
+ * searchable.
  */
 const maxChanges = 512;
 const gatherMs = 40;
@@ -44,7 +46,7 @@ const blockMs = 1_000;
 const maintenanceEveryMs = 2_000;
 const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
-/** Maximum number of pending plans with which an organization may use the quick lane. */
+/** Maximum number of pending plans (not indexed yet) with which an organization may use the quick lane. */
 const maxQuickPending = 1_000;
 /** Maximum total size of those pending plans, estimated as if each were as large as the announced plan. */
 const maxQuickPendingBytes = 524_288;

@@ -5,10 +5,10 @@ import { reportBacklog } from '../../store/indexing/claims.ts';
 import type { DeliveryGroup } from '../batch-buffer.ts';
 
 /*
- * A plan stays pending if its message is lost, and consumers then claim it from Redis (`claims.ts`). But it also stays
- * pending if Elasticsearch is slow, and a claim would then write it twice, and slow the cluster further. So a lane
- * (work queue) that has fallen behind keeps reporting its oldest change to Redis, and claims take only plans that are
- * older than all reported changes.
+ * A plan is pending from its commit until it is searchable. It stays pending if its message is lost, and consumers then
+ * claim (lease) it from Redis (`claims.ts`). But it also stays pending if Elasticsearch is slow, and a claim would then
+ * write it twice, and slow the cluster further. So a lane (work queue) that has fallen behind keeps reporting its
+ * oldest change to Redis, and claims take only plans that are older than all reported changes.
  *
  * If the process dies or freezes, its last report expires before `SWEEP_AFTER_MS` has passed.
  */

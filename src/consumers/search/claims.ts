@@ -6,12 +6,16 @@ import { BatchBuffer, type DeliveryGroup, type TakeOptions } from '../batch-buff
 import { keepReportingBacklog, type WorkingLane } from './backlog-reports.ts';
 
 /**
- * Minimum and maximum duration of a claim, as multiples of `leaseMs`. Its plans must be indexed before it expires, or
- * other consumers write them again. So within these bounds, a claim lasts three times as long as the last one took.
+ * Minimum and maximum duration of a claim (a lease on plans that this consumer will index), as multiples of `leaseMs`.
+ * Its plans must be indexed before it expires, or other consumers write them again. So within these bounds, a claim
+ * lasts three times as long as the last one took.
  */
 const minClaimLeases = 6;
 const maxClaimLeases = 30;
-/** Minimum time between two claims if the first one found nothing, or a repair is requested. */
+/**
+ * Minimum time until the next claim after one that found nothing. A repair request, too, triggers a claim no sooner
+ * than this after the last one.
+ */
 const pauseMs = 1_000;
 /** A threshold that no plan reaches, which turns off claims of overdue plans. */
 const neverMs = 1e12;
@@ -22,7 +26,7 @@ export interface ClaimsDeps {
   readonly store: Store;
   readonly searching: SearchMeter;
   readonly leaseMs: number;
-  /** Time after which a pending plan is overdue. */
+  /** Time after which a pending (unindexed) plan is overdue, which means that its message seems to be lost. */
   readonly sweepAfterMs: number;
   /** Maximum time between two claims. */
   readonly sweepEveryMs: number;
@@ -73,7 +77,10 @@ export class Claims extends BatchBuffer {
     return super.take(max, { waitMs: Math.min(waitMs, Math.max(this.#dueMs - performance.now(), 0)) });
   }
 
-  /** Keeps all consumers from claiming the plans that a lane is about to write, until the signal is aborted. */
+  /**
+   * Keeps all consumers from claiming the plans that a lane (the loop of a work queue) is about to write, until the
+   * signal is aborted.
+   */
   protect(lane: WorkingLane, signal: AbortSignal): Promise<void> {
     return keepReportingBacklog(this.#deps, lane, signal);
   }

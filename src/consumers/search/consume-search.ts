@@ -7,14 +7,18 @@ import { type StallDeps, StallReporter } from '../stall-reporter.ts';
 /** Maximum time at shutdown for forwarding rejected changes. */
 const forwardMs = 1_000;
 
-/** Writes the current state of every announced plan to the search index, in all lanes, until the signal is aborted. */
+/**
+ * Writes the current state of every announced plan to the search index, from all lanes (work queues), until the signal
+ * is aborted.
+ */
 export async function consume(deps: BatchLoopDeps & SubscribeDeps, signal: AbortSignal): Promise<void> {
   await Promise.all(lanes.map((lane) => runLoop(deps, lane, signal, subscribe(deps, lane, signal))));
 }
 
 /**
  * Indexes the plans that this consumer claims directly from Redis, without RabbitMQ. They run through the same loop as
- * the bulk lane, so they take only half of the time while the quick lane is in use.
+ * the bulk lane, the queue for large plans and backlogs. So they take only half of the time while the quick lane is
+ * handling small writes.
  */
 export async function consumeClaims(
   deps: StallDeps & Omit<BatchLoopDeps, 'lanePauses'>,

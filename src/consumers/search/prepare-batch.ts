@@ -120,7 +120,10 @@ async function readMappings(
   });
 }
 
-/** Returns, for each plan with a requested repair, the documents that each generation has of it. */
+/**
+ * Returns, for each plan with a requested repair (a rewrite that also deletes stray documents), the documents that each
+ * generation has of it.
+ */
 async function findDocumentsToRepair(
   { search }: BatchDeps,
   snapshots: readonly PlanSnapshot[],

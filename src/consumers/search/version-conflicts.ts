@@ -4,9 +4,10 @@ import type { Store } from '../../store/connection.ts';
 import { type PlanSnapshot, touch } from '../../store/indexing/projection.ts';
 
 /**
- * How far a document's version may be ahead of the clock for a plan to still be rewritten above it. A revision is a
- * time in microseconds, from which Planbase tells whether a plan is overdue, so no revision may lie far in the future.
- * The versions that Redis assigned before it was restored from a backup are within this limit.
+ * To replace a document whose version is too high, its plan is committed again under a still higher revision. That is
+ * done only if the version is at most this far ahead of the clock. A revision is a time in microseconds, from which
+ * Planbase tells how long a plan has waited to be indexed, so no revision may lie far in the future. The versions that
+ * Redis assigned before it was restored from a backup are within this limit.
  */
 const maxAheadUs = 600_000_000;
 
@@ -46,7 +47,7 @@ export async function rewriteAbove(
   return (await failpoint('consumer.touch', () => touch(store, read, version))) ? 'rewritten' : 'changed';
 }
 
-/** Returns the documents that a repair found, in any generation, with a version too high for it to delete them. */
+/** Returns the documents that a repair found, in any search index, with a version too high for it to delete them. */
 export function findVersionConflicts(
   { horizon }: Pick<PlanSnapshot, 'horizon'>,
   found: FoundDocuments,

@@ -15,7 +15,7 @@ import { rewriteAbove, type VersionConflict } from './version-conflicts.ts';
 /**
  * Maximum time between reading plans and sending them. Elasticsearch remembers a delete only for `index.gc_deletes`,
  * and an outdated write that arrives after that would bring the document back. Both limits are far below that time.
- * Repairs get longer, because they first refresh and search every index.
+ * Repairs, which also delete a plan's stray documents, get longer, because they first refresh and search every index.
  */
 const maxAgeMs = 3_000;
 const maxRepairAgeMs = 60_000;
@@ -43,9 +43,10 @@ interface Written {
 
 /**
  * Steps 1 to 3 of the search projection (src/store/PROTOCOL.md) for distinct plans: reads as many as fit into
- * `maxBytes`, at least one, and writes them to every generation in one bulk. Each plan succeeds or fails independently.
- * A plan that only the next generation rejects counts as written, with the reason in `refusedByNext`. Plans in none of
- * the lists need no write: the index had them already, or they had a version conflict and were rewritten in Redis.
+ * `maxBytes`, at least one, and writes them to every generation in one bulk request. A generation is a physical search
+ * index: the live one, or the next one that a rebuild is filling. Each plan succeeds or fails independently. A plan
+ * that only the next generation rejects counts as written, with the reason in `refusedByNext`. Plans in none of the
+ * lists need no write: the index had them already, or they had a version conflict and were rewritten in Redis.
  *
  * `isRefreshing`: whether the bulk should refresh the shards that it writes to. Each plan's `isVisible` has the
  * outcome.

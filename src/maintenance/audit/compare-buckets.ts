@@ -4,7 +4,7 @@ import { refresh } from '../../es/refresh.ts';
 import { failpoint } from '../../lib/failpoint.ts';
 import { readSums, type Sum } from '../../store/indexing/drift.ts';
 
-/** With more pending plans than this, nothing is compared: most buckets would be changing. */
+/** If more plans than this are pending (not indexed yet), nothing is compared: most buckets would be changing. */
 const maxPending = 5_000;
 
 /** Result of the comparison of all buckets. */

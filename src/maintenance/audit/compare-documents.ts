@@ -20,7 +20,10 @@ export interface Flagged {
   readonly plan: string;
 }
 
-/** Returns the documents whose routing is not the plan that contains their object. */
+/**
+ * Returns the documents whose Elasticsearch routing is not the ID of their owner: the plan that contains their object,
+ * according to Redis.
+ */
 export async function findMisplaced(store: Store, documents: readonly Stored[]): Promise<Flagged[]> {
   const owners = await readOwners(
     store,
@@ -70,7 +73,10 @@ export function toFlagged({ id, routing, version, source }: Stored): Flagged {
   return { id, routing, version, plan: typeof plan === 'string' ? plan : '' };
 }
 
-/** Yields a finding for each document that `filterWrong` returns, unless its plans were pending or have changed. */
+/**
+ * Yields a finding for each document that `filterWrong` returns. Skips a document if its owner changes during the
+ * check, or if a plan that it may belong to is not fully indexed.
+ */
 async function* confirm(
   store: Store,
   flagged: readonly Flagged[],

@@ -13,8 +13,8 @@ import type { RecheckResult } from './recheck.ts';
 const batchDocuments = 1_000;
 
 /**
- * Compares the expected documents of these plans with those in the index. Skips plans that are pending or failed, and
- * those that change during the check. Returns the plans that differ.
+ * Compares the expected documents of these plans with those in the index. Skips plans that are not indexed yet, those
+ * that the index has rejected, and those that change during the check. Returns the plans that differ.
  */
 export async function comparePlans(
   store: Store,

@@ -31,11 +31,12 @@ import { collect, type RecheckDeps } from './recheck.ts';
  * 1. Plans: the index must have all documents of every existing plan.
  * 2. Documents: every document in the index must belong to a plan.
  * 3. Orphans: searches must find the parent of every child.
- * 4. Revisions, if requested: the history must have every revision in the stream.
+ * 4. Revisions, if requested: the history must have every revision in the Redis stream of changes.
  *
- * Pending and failed plans are skipped. Plans are read by revision up to the newest one at the start, so a plan that is
- * written meanwhile may be skipped, too. Any other difference is flagged, checked several more times (`recheck.ts`),
- * and reported only if it persists. So writes in progress cause no findings.
+ * Pending plans (not indexed yet) and failed plans (rejected by the index) are skipped. Plans are read by revision up
+ * to the newest one at the start, so a plan that is written meanwhile may be skipped, too. Any other difference is
+ * flagged, checked several more times (`recheck.ts`), and reported only if it persists. So writes in progress cause no
+ * findings.
  *
  * The audit writes nothing, and its memory does not grow with the number of plans. On SIGKILL it leaves a search
  * context open in Elasticsearch, which expires.
@@ -54,7 +55,7 @@ export interface AuditProgress {
 export interface AuditOptions {
   /** Name of the index, or the alias. */
   readonly index: string;
-  /** Compares only the plans and documents of these buckets. */
+  /** Compares only the plans and documents of these buckets. A bucket is a group of plans, by the hash of their IDs. */
   readonly buckets?: readonly number[];
   /** Whether to compare the history, too. */
   readonly history?: boolean;

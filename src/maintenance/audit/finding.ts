@@ -4,7 +4,7 @@
  * - `differs`: the document has the plan's revision, but different content.
  * - `surplus`: a document that belongs to no plan.
  * - `orphan`: a child whose parent document cannot be found.
- * - `missing-revision`: a revision in the stream that is missing from the history.
+ * - `missing-revision`: a revision in the Redis stream of changes that is missing from the history.
  */
 export type Kind = (typeof kinds)[number];
 

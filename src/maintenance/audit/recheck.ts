@@ -29,7 +29,10 @@ export interface RecheckDeps {
   report(finding: Finding): Promise<void>;
 }
 
-/** Collects flagged items, and rechecks them whenever `maxFlagged` are waiting. Returns a function for the rest. */
+/**
+ * Collects flagged items, and rechecks them whenever `maxFlagged` are waiting. Returns a function that rechecks the
+ * items that are left at the end.
+ */
 export async function collect<Flagged>(
   deps: RecheckDeps,
   flagged: AsyncIterable<Flagged>,

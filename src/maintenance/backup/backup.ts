@@ -31,7 +31,8 @@ import { extendHistory } from './history-files.ts';
 import { findLostWrite } from './newer-folder.ts';
 
 /*
- * A backup is the state of a store at one position of its stream of changes, although others write meanwhile. It has
+ * A backup is the state of a store at one position of its stream of changes, although others write meanwhile. A
+ * position is the revision of a change. A backup has:
  *
  * - every change that is still in the stream, from its first position to the last one;
  * - plans that have not changed since the first position. The changes are followed while these plans are read, so a

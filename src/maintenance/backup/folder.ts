@@ -27,8 +27,9 @@ export interface BackupFile {
   readonly bytes: number;
   readonly sha256: string;
   /**
-   * Set only on the `store-*` file, which is listed first. It is not a property of the manifest itself, which versions
-   * up to 1.2.0 would refuse. Here they ignore it, and drop it with their next backup.
+   * Set only on the `store-*` file, which is listed first. It describes the whole backup, but versions up to 1.2.0
+   * would refuse a manifest with a new top-level property. On a file, they ignore the property, and drop it with their
+   * next backup.
    */
   readonly history?: Covered;
 }
@@ -49,7 +50,7 @@ export interface Manifest {
   readonly prefix: string;
   /** The first sequence number that the store issued, in decimal digits. It changes if Redis loses all its data. */
   readonly born: string;
-  /** The revision that precedes the oldest stream entry in the backup; 0 if there is none. */
+  /** The revision that precedes the oldest change that the backup copied from the Redis stream; 0 if there is none. */
   readonly position: number;
   /** When the backup was complete. */
   readonly at: string;

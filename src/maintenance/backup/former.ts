@@ -29,8 +29,8 @@ export async function readFormer(folder: string, manifest: Manifest, signal: Abo
 type Line = PlanRecord | ChangeRecord | (HistoryDocument & { kind?: undefined }) | { kind: 'other' };
 
 /**
- * Yields the revisions in the intact files of one kind. A plan record, which has no stream entry, becomes a `replace`
- * revision without a `base`.
+ * Yields the revisions in the intact files of one kind. A plan record holds a plan whose last change had already left
+ * the stream. It is yielded as a `replace` revision without a `base` (the link to the plan's previous revision).
  */
 export async function* readRevisions(
   { folder, intact }: Pick<Former, 'folder' | 'intact'>,
@@ -40,7 +40,7 @@ export async function* readRevisions(
   for (const { name } of intact.filter((file) => file.name.startsWith(kind))) {
     for await (const lines of readRecords(join(folder, name))) {
       signal.throwIfAborted();
-      // The checksum shows that `backup` has written the file.
+      // The cast is safe, because the checksum shows that `backup` has written the file.
       yield (lines as readonly Line[])
         .filter((line) => 'revision' in line)
         .map(({ kind: _, ...line }) => ({ operation: 'replace', previous: line.revision - 1, ...line }));

@@ -1,10 +1,10 @@
 /**
  * Adds to a backup folder the revisions of the history that it lacks.
  *
- * Normally, those are the revisions that have left the stream since the former backup. But the history can also gain
- * older revisions, by a restore, and a file can be damaged. So each backup stores a hash of the revision numbers that
- * it has covered. If the next backup gets a different hash for that range, it reads the folder to see which are
- * missing.
+ * Normally, those are the revisions that have left the Redis stream of changes since the folder's previous (former)
+ * backup. But the history can also gain older revisions, by a restore, and a file can be damaged. So each backup stores
+ * a hash of the revision numbers that it has covered. If the next backup gets a different hash for that range, it reads
+ * the folder to see which are missing.
  */
 import { createHash } from 'node:crypto';
 import type { Search } from '../../es/client.ts';
@@ -43,7 +43,8 @@ export async function extendHistory(
   signal: AbortSignal,
 ): Promise<{ readonly files: readonly BackupFile[]; readonly covered: Covered | undefined }> {
   const kept = former?.intact.filter(isOfHistory) ?? [];
-  // The old `store-*` file is about to be removed. If both engines have lost one of its changes, it has the only copy.
+  // The old `store-*` file is about to be removed. If both Redis and Elasticsearch have lost one of its changes, that
+  // file has the only copy. Such changes, the `orphans`, are copied into the new history file.
   const orphans = new Set(former?.changes.filter((revision) => !changes.has(revision)));
   // If no change has left the stream since the former backup, this backup can be made without Elasticsearch.
   const isCurrent = position === (former?.manifest.position ?? 0) && orphans.size === 0;
@@ -102,7 +103,8 @@ async function findMissing(search: Search, former: Former, wanted: readonly numb
   }
   const missing = [...lacking];
   if (damaged.length === 0) return { missing, keptCount };
-  // Versions up to 1.2.0 did not count their revisions.
+  // Versions up to 1.2.0 stored no count of revisions in the manifest. For their backups, check instead that the
+  // history has no gaps.
   const canReplace =
     covered === undefined
       ? await hasAllCommits(search, position, signal)

@@ -12,7 +12,8 @@ import { type Former, readRevisions } from './former.ts';
  * Returns a write that the folder has and the store has lost; undefined if there is none, or an operator has recovered
  * or accepted them all. Throws `Failure`.
  *
- * @param position the revision before the stream's first change. The history has received every commit up to it.
+ * @param position the revision before the oldest change in the Redis stream. The history has received every commit up
+ * to it.
  */
 export async function findLostWrite(
   engines: Engines,

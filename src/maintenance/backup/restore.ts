@@ -89,7 +89,7 @@ const filesOf = ({ folder, manifest }: Source, kind: 'store' | 'history') =>
 
 async function* readStoreFile(source: Source): AsyncGenerator<readonly BackupRecord[]> {
   for (const path of filesOf(source, 'store')) {
-    // The checksum shows that `backup` has written the file.
+    // The cast is safe, because the checksum shows that `backup` has written the file.
     for await (const records of readRecords(path)) yield records as readonly BackupRecord[];
   }
 }
@@ -111,7 +111,7 @@ async function findUnused(search: Search, id: string): Promise<readonly string[]
   return foreign;
 }
 
-/** Yields the history, and then the changes that were still in the stream. */
+/** Yields the history, and then the changes that were still in the Redis stream when the backup was made. */
 async function* readRevisions(source: Source): AsyncGenerator<readonly HistoryDocument[]> {
   for (const path of filesOf(source, 'history')) {
     // The cast is safe, because `backup` copied these lines from the history index.

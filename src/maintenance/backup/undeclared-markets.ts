@@ -6,8 +6,10 @@ import { readHead } from '../../store/feed/exports.ts';
 import { type MarketName, readDeclaration } from '../../store/markets.ts';
 
 /**
- * Returns the markets that have silver plans but no declared benchmark plans, and so no tax credit. It reads all plans
- * from Redis, because the search index is still filling after a loss. Throws `Failure('unavailable')`.
+ * Returns the markets (an organization's plans for one state and year) that have silver plans but no declared benchmark
+ * plans. Those are the plans from which the premium tax credit is calculated, so quotes in such a market have no
+ * credit. This function reads all plans from Redis, because the search index is still filling after a loss. Throws
+ * `Failure('unavailable')`.
  */
 export async function findUndeclaredMarkets(store: Store, signal: AbortSignal): Promise<MarketName[]> {
   const markets = new Map<string, MarketName>();

@@ -75,8 +75,8 @@ export async function findUnknown(
 
 /**
  * Drops the body of a history revision, which need not be checked: the history keeps plans as text, and nobody edits
- * them. It also outlives a restore, so refusing a newer version's plans there would make every backup after a rollback
- * useless.
+ * them. A check would even do harm. After a rollback to this version, the history still has the plans that a newer
+ * version wrote. Every later backup would contain them, and could not be restored.
  */
 const withoutPlan = ({ body: _, ...revision }: Revision): BackupRecord => ({ kind: 'change', ...revision });
 

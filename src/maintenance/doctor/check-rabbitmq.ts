@@ -11,7 +11,8 @@ const minVersion = [3, 10] as const;
 const maxCopies = 3;
 const answerMs = 5_000;
 /**
- * A quorum queue reports its statistics at this interval by default, so an earlier reading would repeat the last one.
+ * The time between two readings of the queues. By default, a quorum queue updates its statistics at this interval, so
+ * reading sooner would return the same values.
  */
 const statisticsEveryMs = 5_000;
 /** How many further readings must show a queue's symptom before it is reported. */

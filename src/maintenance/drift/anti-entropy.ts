@@ -17,12 +17,13 @@ import { repairOutdatedPlans } from './outdated-plans.ts';
  * 1. Find plans that an earlier version has indexed (`outdated-plans.ts`). This part also runs as soon as the process
  *    may write, because another version's rebuild may just have been abandoned.
  * 2. Find external writes since the last check (`external-writes.ts`). After any writes, flush the index (`flush.ts`).
- * 3. Compare counts and checksums of all documents with Redis, by bucket (`src/maintenance/audit/compare-buckets.ts`). The audit
- *    then finds the plans that differ, in buckets that differ or were changing in two consecutive checks.
+ * 3. Compare counts and checksums of all documents with Redis, by bucket: a group of plans, by the hash of their IDs
+ *    (`../audit/compare-buckets.ts`). If a bucket differs, or was changing in two consecutive checks, audit its
+ *    documents to find the plans that differ.
  *
- * Only the search consumer that holds the lease checks. It does not correct plans itself: a repair makes a plan
- * pending, and a consumer claims it and writes it again. On SIGKILL the lease expires, and another process
- * continues from the last stored position.
+ * Only the search consumer that holds the lease checks. It does not correct plans itself: a repair queues a plan for
+ * indexing, and a consumer then writes it again. On SIGKILL the lease expires, and another process continues from the
+ * last stored position.
  */
 const maxTickMs = 5_000;
 /** Maximum number of always-changing buckets that one check audits, because an audit reads all their documents. */
@@ -42,7 +43,8 @@ export function runAntiEntropy(deps: AntiEntropyDeps, signal: AbortSignal): Prom
   const { store, mappings, antiEntropyMs } = deps;
   const changing = new Set<number>();
   const rounds = { lease: 'antiEntropy', everyMs: Math.min(antiEntropyMs / 2, maxTickMs) };
-  // A failed check stores no time in Redis, but loads Elasticsearch like any other, so this delays the next one.
+  // The earliest time of the next check. Only a successful check stores its time in Redis. Without this limit, a
+  // failing one would be repeated in every round, although it loads Elasticsearch like any other.
   let nextMs = 0;
   let isFirstRound = true;
   return runUnderLease(deps, rounds, signal, async () => {
@@ -50,7 +52,7 @@ export function runAntiEntropy(deps: AntiEntropyDeps, signal: AbortSignal): Prom
     const isDue = (await failpoint('antiEntropy.due', () => sinceDriftMs(store))) >= antiEntropyMs;
     if (!isDue && !isFirstRound) return;
     const index = (await failpoint('antiEntropy.live', () => readGenerations(store)))?.live;
-    // In a generation of another version, count and checksums of the documents may differ.
+    // Skip an index that another version of Planbase built, because its document counts and checksums may differ.
     if (index === undefined || !(await failpoint('antiEntropy.mapping', () => mappings.of(index))).own)
       return;
     nextMs = performance.now() + Math.min(antiEntropyMs, maxRetryMs);

@@ -38,8 +38,10 @@ interface ExternalWrites {
 
 /**
  * Finds documents that were written since the last check, but not by a consumer, and requests repairs of their plans. A
- * comparison of checksums could miss them, because a changed document may still have its old checksum. The position is
- * stored after the repairs of each page were requested: on SIGKILL in between, they are requested again.
+ * comparison of checksums could miss them, because a changed document may still have its old checksum.
+ *
+ * Each shard's writes are read in pages. The position reached is stored only after a page's repairs were requested. So
+ * after a SIGKILL in between, they are requested again.
  *
  * @param signal ends the check early
  */

@@ -18,11 +18,11 @@ import { reconcileHistory } from './reconcile-history.ts';
  * The index reconciler restores indices that somebody has deleted in Elasticsearch. It identifies an index by its UUID,
  * so it also detects a replacement under the same name.
  *
- * - Live generation (the physical index that searches use): it is replaced by a new one, and backfill writes all plans
+ * - Live generation (the physical index that searches use): it is replaced by a new one, and consumers write all plans
  *   to it. Until a plan is there, it is pending and no revision of it counts as searchable. A running rebuild is
  *   abandoned.
- * - History: its index is created again, and gets all revisions that are still in the stream. Older ones are lost. The
- *   new UUID is stored first, so that another deletion is detected, and everything is written again.
+ * - History: its index is created again, and gets all revisions that are still in the Redis stream of changes. Older
+ *   ones are lost. The new UUID is stored first, so that another deletion is detected, and everything is written again.
  *
  * Only the search consumer that holds the lease reconciles. Each step follows from the state of Redis and Elasticsearch
  * alone, and Redis rejects steps that are based on stale state. So after a SIGKILL, any other process can continue.

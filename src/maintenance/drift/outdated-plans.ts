@@ -19,7 +19,7 @@ export async function repairOutdatedPlans(
     for await (const { documents } of scan(search, index, outdatedPlans, ['planId'])) {
       signal.throwIfAborted();
       const plans = documents.map(({ routing }) => routing).filter(isPlanId);
-      // A second request would void a repair that is under way.
+      // Skip plans whose repair is already requested, because a second request would make it start over.
       const pending = new Set(await filterPendingRepairs(store, plans));
       const unrequested = plans.filter((plan) => !pending.has(plan));
       repairs += await requestRepairs(store, unrequested);

@@ -4,7 +4,7 @@ import { WorkGate } from '../../lib/work-gate.ts';
 import { ForeignStoreError, type StoreIdentity } from './store-identity.ts';
 
 /*
- * Stops the work of a process while Redis and Elasticsearch belong to different stores.
+ * Stops the work of a process while Redis and Elasticsearch belong to different stores (installations of Planbase).
  *
  *   closed ── they belong to the same store ──► open ── an index belongs to another store ──► closed
  *

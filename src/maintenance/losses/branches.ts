@@ -60,7 +60,10 @@ export function findBranches(
   return branches;
 }
 
-/** Returns the revision whose values a repair or a copy repeats; 0 for the repair of an unknown plan. */
+/**
+ * A repair (`touch`) and a recovered copy (`copyOf`) only repeat an earlier revision. Returns that revision; 0 for the
+ * repair of a plan that Redis did not have, and undefined for an ordinary write.
+ */
 const findSource = (revision: HistorySummary | undefined): number | undefined =>
   revision?.operation === 'touch' ? revision.base : revision?.copyOf;
 

@@ -16,7 +16,7 @@ import type { Survey } from './survey.ts';
 
 export interface Loss extends Lost {
   /**
-   * - `writable`: only repairs came after the lost write, so it is safe to write back.
+   * - `writable`: only repairs, which change no values, came after the lost write, so it is safe to write back.
    * - `overtaken`: somebody has written the plan since, without having seen the lost write.
    * - `doubtful`: the plan is gone, and the history may lack a deliberate deletion.
    * - `deletion`: the plan was deleted, and is back.
@@ -106,7 +106,10 @@ async function withNewest(recorded: readonly HistorySummary[], stored: number, r
 const toPlan = (found: { readonly body?: string } | undefined): Plan | undefined =>
   found?.body ? JSON.parse(found.body) : undefined;
 
-/** Classifies the loss of a branch. Returns undefined if nothing of the branch is missing. */
+/**
+ * Classifies the loss of a branch: a series of lost writes to one plan, each based on the one before. Returns undefined
+ * if nothing of the branch is missing.
+ */
 async function judge(
   branch: Branch,
   { stored, present, read }: { stored: number; present: Plan | undefined; read: Read },

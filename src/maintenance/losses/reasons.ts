@@ -17,7 +17,8 @@ export function findSettled({ statedByClient: { reason = '' } = {} }: HistorySum
 }
 
 /**
- * Returns a client's reason as it is stored. If it equals one of the texts above, a period is appended to disarm it.
+ * Returns a client's reason as it is stored. If it equals one of the texts above, a period is appended so that a
+ * client's write cannot settle a loss.
  */
 export function toWritersReason(reason: string): string {
   return readSettled(reason) === undefined ? reason : `${reason}.`;

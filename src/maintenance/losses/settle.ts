@@ -26,7 +26,8 @@ export function writeAnyway(findFault: (plan: Plan) => string | undefined): Reme
       if (merged === undefined) return await writeBack(store, loss);
       const fault = findFault(merged);
       if (fault !== undefined) return { reason: `with the later writes, ${fault}. Edit the plan instead` };
-      // Commit the merge as a new edit. With `copyOf`, it would hide the later writes from an undo or an import.
+      // Commit the merge as a new edit. If it were marked as a copy of the lost revision (`copyOf`), it would hide the
+      // later writes from an undo or an import.
       const statedByClient = { reason: toAppliedReason(document.revision) };
       const facts = encodeFacts({ actorName: document.actorName });
       return await writeOver(store, stored, { ...document, statedByClient, body: canonical(merged) }, facts);

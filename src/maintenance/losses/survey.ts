@@ -71,8 +71,9 @@ export async function surveyHistory(engines: Engines, bounds: Bounds, signal: Ab
   const newest = new Map<string, Commit & { readonly gapCount: number }>();
   const chain = await followChain(engines, bounds, 0, signal, (commit, isOnChain, gapCount) => {
     if (!newest.has(commit.plan)) newest.set(commit.plan, { ...commit, gapCount });
-    // The commit that skipped this one may be missing from the history. Then only the `base` links between the plan's
-    // own revisions show the loss, so a plan with revisions on both sides of a gap is a suspect.
+    // The commit that skipped this one may be missing from the history. Then only the links from each of the plan's
+    // revisions to its predecessor (`base`) show the loss, so a plan with revisions on both sides of a gap is a
+    // suspect.
     const spansGap = newest.get(commit.plan)?.gapCount !== gapCount;
     if (!isOnChain || spansGap) suspects.add(commit.plan);
   });

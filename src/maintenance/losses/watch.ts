@@ -17,7 +17,10 @@ import { type Bounds, followChain, readCompleteBounds, surveyHistory } from './s
 
 const minPauseMs = 2_000;
 const maxRetryMs = 30_000;
-/** The pause is at least this multiple of a check's duration: with an unresolved loss, it scans the whole history. */
+/**
+ * The pause is at least this multiple of a check's duration. That limits the load while a loss is unresolved, because
+ * each check then scans the whole history.
+ */
 const pauseFactor = 5;
 
 interface WatchDeps extends Engines {

@@ -12,9 +12,10 @@ import { repairDifferences } from '../audit/repair-differences.ts';
 const maxRounds = 5;
 
 /**
- * Compares a rebuild's new index with Redis, by the document count and checksum of each bucket of plans. Audits the
- * buckets that differ or are changing, or all if many plans are pending, and requests a repair of every plan that
- * differs. Returns whether there were no differences, or `never` after too many audits with differences.
+ * Compares a rebuild's new index with Redis, by the document count and checksum of each bucket (a group of plans, by
+ * the hash of their IDs). Audits the buckets that differ or are changing, document by document. If too many plans await
+ * indexing to compare checksums, it audits everything. Requests a repair of every plan that differs. Returns whether
+ * there were no differences, or `never` after too many audits with differences.
  */
 export async function isClean(
   { store, search, logger }: Engines & { readonly logger: Logger },

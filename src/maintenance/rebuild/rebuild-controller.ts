@@ -15,7 +15,8 @@ import { watchForDesertion } from './deserted-rebuild.ts';
 import { isOwn, type RunStepsDeps, runSteps } from './rebuild-steps.ts';
 
 /*
- * The controller runs the steps of a rebuild (`rebuild-steps.ts`).
+ * The controller runs the steps of a rebuild (`rebuild-steps.ts`). A rebuild copies all plans into a new physical
+ * search index, called a generation, which then replaces the live one.
  *
  * Every search consumer has a controller, and only the one that holds the lease acts. It keeps no state: each step
  * follows from Redis and Elasticsearch alone, so after a SIGKILL another controller can continue. A process that was
@@ -23,9 +24,12 @@ import { isOwn, type RunStepsDeps, runSteps } from './rebuild-steps.ts';
  * rebuild, and Elasticsearch rejects requests that name a missing index.
  *
  * A rebuild creates the index of one version of Planbase, so only controllers of that version run it. Any controller
- * can roll back an abandoned rebuild. The controller also closes the version gate while the newest generation belongs
- * to another version: this process must not write to it. With `OUTDATED_INDEX=rebuild`, it requests a rebuild, once for
- * each such generation, and abandons a rebuild whose version no longer runs (`deserted-rebuild.ts`).
+ * can roll back an abandoned rebuild.
+ *
+ * This process must not write to a generation that has another version's mapping. While the newest one does, the
+ * controller closes `versionGate`, which pauses all indexing in this process. With `OUTDATED_INDEX=rebuild`, it also
+ * requests a rebuild, once for each such generation, and abandons a rebuild whose version no longer runs
+ * (`deserted-rebuild.ts`).
  */
 /** Interval of the steps of a rebuild, and of checks while this process may not write. */
 const stepEveryMs = 1_000;

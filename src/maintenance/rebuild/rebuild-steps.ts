@@ -23,7 +23,10 @@ export interface RunStepsDeps extends Engines, Pick<Config, 'indexShards'> {
   readonly logger: Logger;
 }
 
-/** The reason of a failed rebuild that restarts by itself. Its index has no replicas until it is filled. */
+/**
+ * The only failure after which a rebuild restarts by itself. The new index has no replicas until it is filled, so
+ * losing a single node can destroy it.
+ */
 const lostNode =
   'an Elasticsearch node that held part of the new index was lost; another rebuild is starting';
 
@@ -104,7 +107,10 @@ async function complete(
   logger.info({ rebuild: id, generation, old }, 'rebuild finished');
 }
 
-/** Drops the next generation. Redis has already recorded the end of the rebuild, so no process can finish it. */
+/**
+ * Drops the index that the rebuild was filling. Redis has already recorded the end of the rebuild, so no process can
+ * make that index live.
+ */
 async function rollBack(
   { store, search, logger }: RunStepsDeps,
   rebuild: Rebuild,

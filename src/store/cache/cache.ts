@@ -19,7 +19,8 @@ export interface CacheEntry {
 export interface Fill {
   readonly plan: string;
   /**
-   * Whether the result may be stale: the tail has delivered a change of the plan, or the cache was cleared meanwhile.
+   * Whether the result may be stale: the tail (the loop that follows the Redis stream of changes) has delivered a
+   * change of the plan, or the cache was cleared meanwhile.
    */
   isStale: boolean;
 }
@@ -38,7 +39,7 @@ const maxShared = 1_000;
  * (src/store/PROTOCOL.md, "Cache and feed"):
  *
  * - Only a newer revision replaces an entry.
- * - A change from the tail marks the fills of its plan as stale: their results may be older.
+ * - A change from the tail marks the fills (reads of Redis in flight) of its plan as stale: their results may be older.
  * - A commit by this process evicts its plan before its caller is answered. Until the tail has read that commit,
  *   `ahead` keeps older revisions out.
  * - When the cache may be wrong, after a gap or with another Redis, it is cleared, and all fills are marked as stale.

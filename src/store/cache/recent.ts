@@ -13,7 +13,7 @@ import {
 } from '../feed/stream.ts';
 import type { UnreadableEntries } from '../feed/unreadable.ts';
 
-/** The newest part of the stream. */
+/** The newest part of the Redis stream of changes, which has an entry for each committed write. */
 export interface Recent {
   /** Revision of its newest entry. */
   readonly position: number;
@@ -25,7 +25,10 @@ export interface Recent {
   readonly sentMs: number;
 }
 
-/** Maximum number of entries to read. If only a few plans keep changing, their size never reaches `plansBytes`. */
+/**
+ * Maximum number of entries to read. The byte budgets alone are not enough: if the stream has many changes of only a
+ * few plans, those never add up to `plansBytes`.
+ */
 const maxEntries = 100_000;
 
 export interface RecentDeps {

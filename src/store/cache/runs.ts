@@ -1,6 +1,9 @@
 import type { ChangeEntry } from '../feed/stream.ts';
 
-/** Stream entries that the cache and other followers must apply together, because they may be one transaction. */
+/**
+ * Entries of the Redis stream of changes that the cache and other in-memory readers must apply together, because they
+ * may be one transaction.
+ */
 export interface Run {
   readonly entries: ChangeEntry[];
   /** Bytes of their bodies. */
@@ -20,7 +23,10 @@ export function toRuns(entries: readonly ChangeEntry[]): Run[] {
   return runs;
 }
 
-/** The entries of a transaction have a change set, consecutive revisions, and the same time. */
+/**
+ * The entries of a transaction have a change set (an ID that groups related writes), consecutive revisions, and the
+ * same time.
+ */
 function continues({ entries }: Run, { statedByClient, revision, at }: ChangeEntry): boolean {
   const last = entries.at(-1);
   return statedByClient?.changeSet !== undefined && last?.at === at && last.revision + 1 === revision;

@@ -225,7 +225,10 @@ export class Tail {
   }
 }
 
-/** Whether Redis has lost the entry of `revision`. One that is older than all of `run` may just be trimmed. */
+/**
+ * Whether Redis has lost the entry of `revision`. A revision that is older than all entries in `run` does not count as
+ * lost, because it may just have been trimmed.
+ */
 function isMissing(revision: number, { position, run }: Recent): boolean {
   const [oldest] = run;
   if (position < revision) return true;

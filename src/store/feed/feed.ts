@@ -12,7 +12,9 @@ import { type Following, NewestChanges } from './newest-changes.ts';
 import { parseChange, type StreamEntry, toStreamEntry } from './stream.ts';
 import { UnreadableEntryError } from './unreadable.ts';
 
-/** The result of a read after a position. */
+/**
+ * The result of a read from the Redis stream of changes. A position is the revision of the last change already read.
+ */
 export type Page =
   /** The next changes that the caller may see, without a gap. */
   | (Following & { readonly kind: 'changes' })
@@ -25,8 +27,8 @@ export type Page =
 const maxRead: MaxRead = { changes: 128, bytes: 262_144 };
 
 /**
- * Serves the changes that a caller may see, in order, from any position that the stream still has. The tail
- * (`../cache/tail.ts`) keeps the newest changes in memory; older ones are read from Redis.
+ * Serves the changes that a caller may see, in order, from any position that the stream still has. The loop in
+ * `../cache/tail.ts` follows the stream, and keeps the newest changes in memory; older ones are read from Redis.
  *
  * A position is valid only if it is 0 or the revision of a change, of any organization. Each change names the one
  * before. So the changes after a valid position have no gaps and no duplicates, whichever process returned the
@@ -55,12 +57,13 @@ export class Feed implements Follower {
    * Returns the next changes after the position, at most `max`. Throws `Failure('unavailable')` if they are not in
    * memory and Redis is unreachable.
    *
-   * @param isSubscribed whether the client gets later changes as they arrive. Other clients must read their own writes,
-   * so Redis answers them until memory has all of this process's commits
+   * @param isSubscribed whether the client gets later changes as they arrive. Any other client must find its own writes
+   * in this answer. So its read goes to Redis while memory lacks a commit of this process.
    */
   async read(caller: Caller, position: number, max: MaxRead, isSubscribed = false): Promise<Page> {
     const isComplete = isSubscribed || this.#store.cache?.isBehind !== true;
-    // Stale memory may lack changes, or have some that were erased since.
+    // Use memory only if it matched Redis within the last second. Otherwise, it may lack changes, or still have some
+    // that an operator has erased.
     const known = isComplete && this.#isFresh() ? this.#newest?.after(caller, position, max) : undefined;
     if (known !== undefined) return { kind: 'changes', ...known };
     return readStream(this.#store, caller, position, max);

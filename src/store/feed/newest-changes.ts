@@ -2,7 +2,7 @@ import type { Caller } from '../commit.ts';
 import { EntryQueue, type MaxRead } from './entry-queue.ts';
 import type { StreamEntry } from './stream.ts';
 
-/** The changes after a position. */
+/** The changes after a position, which is the revision of the last change that the reader has. */
 export interface Following {
   /** The next changes that the caller may see, in order. */
   readonly changes: readonly StreamEntry[];

@@ -4,7 +4,10 @@ import { type Facts, parseFacts } from '../../revision-facts.ts';
 import { call } from '../library.ts';
 import { UnreadableEntryError } from './unreadable.ts';
 
-/** A stream entry as ioredis returns it: the ID, then alternating field names and values. */
+/**
+ * An entry of the Redis stream of changes, which records one committed write. ioredis returns it as the ID, then
+ * alternating field names and values.
+ */
 export type RawEntry = [id: string, fields: string[]];
 
 /** What a client says about its change, unverified. Changes that earlier versions of Planbase stored lack it. */

@@ -1,7 +1,7 @@
 import type { Logger } from '../../lib/log.ts';
 import type { UnreadableMeter } from '../../metrics/store.ts';
 
-/** A reader of the stream. */
+/** A part of Planbase that reads the Redis stream of changes. */
 type StreamReader = 'tail' | 'feed' | 'relay' | 'history';
 
 /**

@@ -1,4 +1,7 @@
 -- Reads for anti-entropy and audits, which compare Redis with the indices. Each call reads a consistent state.
+--
+-- Plans are hashed into buckets, and Redis keeps a document count and a checksum for each. A plan is pending until its
+-- latest change is searchable. The stream is the Redis stream of recent changes.
 
 -- Number of values that plan_states returns for each plan.
 local STATE_FIELDS = 10
@@ -22,9 +25,10 @@ local function plan_states(plans, bytes)
   return answer
 end
 
--- ARGV: maximum number of pending plans. Returns the name of the live index, the buckets with pending plans, and the
--- hash of counts and checksums. Returns an empty list if more plans are pending, or if plans are still being added to
--- `backfill` (see pending.lua).
+-- ARGV: maximum number of pending plans.
+--
+-- Returns the name of the live index, the buckets with pending plans, and the hash of counts and checksums. Returns an
+-- empty list if more plans are pending, or if plans are still being added to `backfill` (see pending.lua).
 function api.drift_sums(_, args)
   if redis.call('ZCARD', PENDING) > tonumber(args[1]) or seeding() then return {} end
   local moving, seen = {}, {}
@@ -36,9 +40,10 @@ function api.drift_sums(_, args)
   return { text(redis.call('HGET', STATE, 'live')), moving, redis.call('HGETALL', BUCKETS) }
 end
 
--- ARGV: after, upTo (revisions), limit, bytes, then buckets, or none for all. Reads the next existing plans by
--- revision, above `after` and up to `upTo`. Returns the last revision that was read, then the plans of these buckets as
--- plan_states does; an empty list at the end.
+-- ARGV: after, upTo (revisions), limit, bytes, then buckets, or none for all.
+--
+-- Reads the next existing plans by revision, above `after` and up to `upTo`. Returns the last revision that was read,
+-- then the plans of these buckets as plan_states does; an empty list at the end.
 function api.audit_page(_, args)
   local wanted = {}
   for i = 5, #args do wanted[tonumber(args[i])] = true end
@@ -58,15 +63,18 @@ function api.audit_page(_, args)
   return { digits(tonumber(reached)), unpack(states) }
 end
 
--- ARGV: bytes, plans. Returns plan_states for as many of these plans as fit into `bytes`.
+-- ARGV: bytes, plans.
+--
+-- Returns plan_states for as many of these plans as fit into `bytes`.
 function api.audit_plans(_, args)
   local plans = { unpack(args, 2) }
   return plan_states(plans, tonumber(args[1]))
 end
 
--- ARGV: after, upTo (revisions), limit. Reads the next entries of the stream, above `after` and up to `upTo`. Returns
--- the last revision that was read and the number of entries, then revision and plan of each that the history must have;
--- an empty list at the end.
+-- ARGV: after, upTo (revisions), limit.
+--
+-- Reads the next entries of the stream, above `after` and up to `upTo`. Returns the last revision that was read and the
+-- number of entries, then revision and plan of each that the history must have; an empty list at the end.
 function api.audit_history(_, args)
   local found = redis.call('XRANGE', CHANGES, '(' .. args[1] .. '-0', args[2] .. '-0', 'COUNT', args[3])
   local answer = {}

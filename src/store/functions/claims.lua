@@ -2,7 +2,8 @@
 -- some plans for a limited time, and indexes them. If it dies, its claims expire and others take the plans. A claim is
 -- identified by the time at which it expires, in microseconds.
 --
--- Overdue plans are those that stay pending: a message was lost, or is held by a process that does not work.
+-- A plan is pending until its latest change is searchable. Overdue plans are those that stay pending: a message was
+-- lost, or is held by a process that does not work.
 
 -- Once this many claims on a plan have expired, it counts as failed, because it seems to crash every consumer.
 local MAX_EXPIRED = 10
@@ -25,8 +26,10 @@ local function backlog_key()
   return ROOT .. 'lease:backlog'
 end
 
--- ARGV: revision, milliseconds. Records that a consumer has reached this revision in its backlog of messages. The
--- report expires after the given time.
+-- ARGV: revision, milliseconds.
+--
+-- Records that a consumer has reached this revision in its backlog of messages. The report expires after the given
+-- time.
 function api.report_backlog(_, args)
   local key, now = backlog_key(), now_us()
   redis.call('ZREMRANGEBYSCORE', key, '-inf', digits(now))
@@ -68,17 +71,20 @@ local function claim_overdue(plans, limit, age_us, now, claim, backlog)
   return count > limit
 end
 
--- Clears `refilling` once the replacement of a lost index has every plan. A pending score of 0 means that a plan may be
--- missing, but later repairs also use that score, and must not interrupt searches.
+-- Clears `refilling` once the replacement of a lost index has every plan. During a refill, a score of 0 in PENDING
+-- means that the index may lack the plan, so searches are refused. Ordinary repairs also use that score. The flag tells
+-- the two cases apart, so that repairs do not interrupt searches.
 local function end_refill_if_done()
   local state = redis.call('HMGET', STATE, 'refilling', 'seedDoubts')
   if state[1] and not state[2] and redis.call('ZCOUNT', PENDING, 0, 0) == 0 then redis.call('HDEL', STATE, 'refilling') end
 end
 
 -- ARGV: limit, claimUs, ageUs, the longest claimUs of any consumer (or empty), the limit for overdue plans, then plan
--- and claim of plans that the caller gives back. Claims plans that must be written: requested ones, those of
--- `backfill`, and overdue ones. A plan whose claim has expired is claimed alone, because it may crash its consumer.
--- Returns the claim, the microseconds until more may be due, the number of overdue plans, and the plans.
+-- and claim of plans that the caller gives back.
+--
+-- Claims plans that must be written: requested ones, those that a new index still needs (`backfill`), and overdue ones.
+-- A plan whose claim has expired is claimed alone, because it may crash its consumer. Returns the claim, the
+-- microseconds until more may be due, the number of overdue plans, and the plans.
 function api.claim(_, args)
   local limit, age_us, now = tonumber(args[1]), tonumber(args[3]), now_us()
   local before = now - age_us

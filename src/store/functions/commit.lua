@@ -8,14 +8,15 @@
 -- The cost of a commit depends on the number of changed objects, not on the size of the plan.
 --
 -- Start reading at `api.commit`, near the end. For each write, `at_most_once` recognizes a retry, `decide` runs the
--- checks, and `write` stores the plan and appends the change to the stream.
+-- checks, and `write` stores the plan and appends the change to the Redis stream of changes. The plan is then pending
+-- until it is searchable, or failed if the search index rejects it.
 
 local restore_revision
 -- The phases of a commit, which a transaction runs for several plans.
 local phases
 
 do
-  -- Age after which a commit forgets the removal of an object. The sweeper may do so earlier.
+  -- Age after which a commit forgets the removal of an object. The periodic cleanup (`api.forget`) may do so earlier.
   local KEEP_LEAVING_US = 900 * 1000000
   -- An object is "leaving" if it was removed from its plan, but may still be in the search index. This is the most that
   -- one plan may have. More would block Redis for too long, and make the bulk requests that delete them large.
@@ -77,8 +78,8 @@ do
   end
 
   -- Returns whether the plan would stay within MAX_LEAVING. Notes in the change how many objects are `leaving` already,
-  -- and how many of them its write forgets (`pruned`): old removals, and as many others as are needed to make room.
-  -- Only searchable ones can be forgotten, and none while the plan is pending or failed.
+  -- and how many of them its write forgets (`pruned`): old removals, and as many others as are needed to make room. A
+  -- removal can be forgotten only once searches reflect it, and never while the plan is pending or failed.
   local function may_leave(change, seed)
     local before, key = change.before, leaving_key(change.plan)
     local size, searchable, pruned = redis.call('ZCARD', key), 0, 0
@@ -136,8 +137,8 @@ do
     if #body > MAX_INLINE_BYTES and entry_of(before.revision) then redis.call('SET', body_key(before.revision), body) end
   end
 
-  -- Returns the facts of a change as JSON (src/revision-facts.ts), and adds `base`, the plan's previous revision. A
-  -- restored change keeps the facts from its backup.
+  -- Returns a change's facts (extra details, such as the writer's name) as JSON (src/revision-facts.ts), and adds
+  -- `base`, the plan's previous revision. A restored change keeps the facts from its backup.
   local function facts_of(change, before)
     if change.is_restored then return change.facts or '{}' end
     local base = before.org == change.org and before.revision or '0'
@@ -229,7 +230,7 @@ do
   end
 
   -- Returns up to 100 objects of `added` that the caller cannot use, because another plan than `plan` contains them, or
-  -- they are reserved for another organization.
+  -- they are reserved for another organization, which removed them within the last hour.
   local function find_clashes(request, added, plan)
     local clashes = {}
     for from = 1, #added, 1000 do
@@ -433,8 +434,10 @@ do
     check_plan = check_plan, check_objects = check_objects, check_room = check_room, write = write,
     save_state = save_state, describe_error = describe_error }
 
-  -- ARGV: envelope, body and objects of each commit. Executes the commits one after the other, and returns a JSON list
-  -- of their results. An unexpected error in one commit becomes its `error`, and does not affect the others.
+  -- ARGV: envelope, body and objects of each commit.
+  --
+  -- Executes the commits one after the other, and returns a JSON list of their results. An unexpected error in one
+  -- commit becomes its `error`, and does not affect the others.
   function api.commit(_, args)
     local answers, now, state = {}, now_us(), read_state()
     for i = 1, #args, 3 do
@@ -462,13 +465,17 @@ do
     return revision
   end
 
-  -- ARGV: plan, its revision when it was read, a version in the index. Recommits the plan at a revision above both.
+  -- ARGV: plan, its revision when it was read, a version in the index.
+  --
+  -- Recommits the plan at a revision above both.
   function api.touch(_, args)
     return write_again({ plan = args[1], above = tonumber(args[3]) }, args[2], read_state())
   end
 
-  -- ARGV: plan, its revision when it was read, organization, reason, limit of the stream in bytes. Recommits the plan
-  -- with that reason, or commits a deletion if it does not exist. Returns `full` if the stream has no room.
+  -- ARGV: plan, its revision when it was read, organization, reason, limit of the stream in bytes.
+  --
+  -- Recommits the plan with that reason, or commits a deletion if it does not exist. Returns `full` if the stream has
+  -- no room.
   function api.confirm_plan(_, args)
     local change, state = { plan = args[1], statedByClient = { reason = args[4] } }, read_state()
     if check_room({ streamBytes = tonumber(args[5]) }, state, args[3], 0, 0) then return 'full' end

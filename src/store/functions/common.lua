@@ -8,7 +8,8 @@
 -- The functions that processes call, by name.
 local api = {}
 
--- src/store/PROTOCOL.md describes all keys in detail.
+-- src/store/PROTOCOL.md describes all keys in detail. A generation is one physical search index. A claim is a
+-- consumer's lease on indexing work. The history is the index of all revisions.
 local ROOT            -- '{<prefix>}:', the beginning of every key
 local SCOPE           -- '<prefix>', the beginning of the names of the store's indices
 local STATE           -- hash: the state of the whole store
@@ -73,7 +74,8 @@ end
 local MAX_INLINE_BYTES = 2048
 
 -- String: a change's body above MAX_INLINE_BYTES, kept as long as its stream entry. A plan's newest change needs no
--- such key, because the plan has the body, but gets one anyway in a store of SHARED_FORMAT.
+-- such key, because the plan has the body, but gets one anyway in a store of SHARED_FORMAT, the older format that
+-- earlier versions can also use.
 local function body_key(revision)
   return ROOT .. 'body:' .. revision
 end
@@ -118,8 +120,9 @@ local function correct_times(key, latest, corrected)
   return members
 end
 
--- Returns the next revision, repair token or epoch after `last`. These numbers always increase, even after Redis has
--- lost its last writes, because they follow the clock. `above` is a version in the index that the number must exceed.
+-- Returns the sequence number after `last`. It serves as a revision, as the token that identifies a repair request, or
+-- as the epoch that identifies the indices in use. These numbers always increase, even after Redis has lost its last
+-- writes, because they follow the clock. `above` is a version in the index that the number must exceed.
 local function number_after(last, above, now)
   return math.max(math.max(tonumber(last or '0'), above or 0) + 1, now or now_us())
 end

@@ -1,4 +1,5 @@
--- Dead letters: messages that have failed, moved here from RabbitMQ until somebody redrives or drops them.
+-- Dead letters: messages that have failed, moved here from RabbitMQ until somebody redrives (retries) or drops them. A
+-- plan or revision is pending while it waits to be indexed, and failed once the index has rejected it.
 
 local function dead_letter_key(id)
   return ROOT .. 'dead-letter:' .. id
@@ -36,8 +37,9 @@ local function dead_letter_bytes(summary, message)
   return #summary + #message + 512
 end
 
--- ARGV: id, queue, plan, revision, summary, message (JSON), maximum number of letters, maximum bytes. Returns `stored`,
--- `kept` if it was stored before, or `full` if there is no room.
+-- ARGV: id, queue, plan, revision, summary, message (JSON), maximum number of letters, maximum bytes.
+--
+-- Returns `stored`, `kept` if it was stored before, or `full` if there is no room.
 function api.store_dead_letter(_, args)
   local id, queue, plan, revision, summary, message = unpack(args, 1, 6)
   if redis.call('EXISTS', dead_letter_key(id)) == 1 then return 'kept' end
@@ -50,10 +52,11 @@ function api.store_dead_letter(_, args)
   return 'stored'
 end
 
--- ARGV: revision, reason, plan, then id, summary and message of its dead letter. Moves a revision from pending to
--- failed, and stores the letter. Does nothing if it is not pending, because the history has it already. These letters
--- need no limit of their own, because each failed revision stays in the stream, whose size is limited. If the revision
--- is stored later, mark_history clears the failure.
+-- ARGV: revision, reason, plan, then id, summary and message of its dead letter.
+--
+-- Moves a revision from pending to failed, and stores the letter. Does nothing if it is not pending, because the
+-- history has it already. These letters need no limit of their own, because each failed revision stays in the Redis
+-- stream of changes, whose size is limited. If the revision is stored later, mark_history clears the failure.
 function api.fail_history(_, args)
   local revision, reason, plan, id, summary, message = unpack(args, 1, 6)
   if redis.call('ZREM', PENDING_HISTORY, revision) == 0 then return 0 end
@@ -65,8 +68,9 @@ function api.fail_history(_, args)
   return 1
 end
 
--- ARGV: queue or empty, number from which to continue, limit. Returns number and summary of each letter, in the order
--- in which they were stored.
+-- ARGV: queue or empty, number from which to continue, limit.
+--
+-- Returns number and summary of each letter, in the order in which they were stored.
 function api.list_dead_letters(_, args)
   local found = redis.call('ZRANGE', dead_letters_of(args[1]), '(' .. args[2], '+inf', 'BYSCORE', 'LIMIT', 0, args[3])
   local answer = {}
@@ -89,8 +93,11 @@ local function store_rejection(plan, revision, reason, attempts)
     math.huge })
 end
 
--- ARGV: id. Makes the plan or revision of a letter pending again, with its former score if it has failed, and removes
--- the letter. Returns 1; 0 if there is no such letter, or its message is unreadable.
+-- ARGV: id.
+--
+-- Makes the plan or revision of a letter pending again, and removes the letter. A failed plan gets back its former
+-- score in PENDING, its oldest unsearchable revision. Returns 1; 0 if there is no such letter, or its message is
+-- unreadable.
 function api.redrive_dead_letter(_, args)
   local fields = redis.call('HMGET', dead_letter_key(args[1]), 'queue', 'plan', 'revision')
   local queue, plan, revision = unpack(fields, 1, 3)
@@ -106,16 +113,20 @@ function api.redrive_dead_letter(_, args)
   return remove_dead_letter(args[1])
 end
 
--- ARGV: id. Returns 0 if there is no such letter. Dropping the letter of a revision that the history has rejected
--- abandons the revision, which then no longer prevents trimming.
+-- ARGV: id.
+--
+-- Returns 0 if there is no such letter. Dropping the letter of a revision that the history has rejected abandons the
+-- revision, which then no longer prevents trimming.
 function api.drop_dead_letter(_, args)
   local fields = redis.call('HMGET', dead_letter_key(args[1]), 'queue', 'revision')
   if fields[1] == 'history' and clear_failed_history(fields[2]) then api.note_gap(nil, {}) end
   return remove_dead_letter(args[1])
 end
 
--- ARGV: a queue that was lost with its messages. If it was a queue of retries or dead letters, nothing would retry the
--- failed plans or revisions any more, so all of them become pending again.
+-- ARGV: a queue that was lost with its messages.
+--
+-- If it was a queue of retries or dead letters, nothing would retry the failed plans or revisions any more, so all of
+-- them become pending again.
 function api.note_loss(_, args)
   redis.call('HSET', ROOT .. 'losses', args[1], now_ms())
   local projection, kind = string.match(args[1], '^(%a+)%.(%a+)')

@@ -10,8 +10,9 @@ do
   local MAX_MARKET_FIELDS = 100
   local MAX_MARKET_BYTES = 16 * 1024 * 1024
 
-  -- ARGV: org, '1' if memory is tight (or empty), field, and its JSON, or empty to remove it. Returns like
-  -- `declare_market`.
+  -- ARGV: org, '1' if memory is tight (or empty), field, and its JSON, or empty to remove it.
+  --
+  -- Returns like `declare_market`.
   function api.write_drugs(_, args)
     local key, field, json = ROOT .. 'drugs:' .. args[1], args[3], args[4]
     if json == '' then
@@ -36,12 +37,16 @@ do
     return number
   end
 
-  -- ARGV: org and field. Returns its JSON, or nil.
+  -- ARGV: org and field.
+  --
+  -- Returns its JSON, or nil.
   function api.read_drugs(_, args)
     return redis.call('HGET', ROOT .. 'drugs:' .. args[1], args[2])
   end
 
-  -- ARGV: org, and <state>:<year>: of a market. Returns the fields of its insurers.
+  -- ARGV: org, and <state>:<year>: of a market.
+  --
+  -- Returns the fields of its insurers.
   function api.list_drugs(_, args)
     local fields = {}
     for _, field in ipairs(redis.call('HKEYS', ROOT .. 'drugs:' .. args[1])) do

@@ -1,4 +1,5 @@
--- Reads for the change feed. Their cost depends only on the changes that the caller may see, not on other writes.
+-- Reads for the change feed. Their cost depends only on the changes that the caller may see, not on other writes. The
+-- feed comes from the Redis stream of changes. A position is the revision of the last change that the caller has read.
 
 do
   -- Returns the stream's newest revision if no change after `position` is missing. That holds if `position` is the
@@ -30,9 +31,11 @@ do
     return entries
   end
 
-  -- ARGV: org, all ('1' or empty), position, changes, bytes, and optionally `facts` to get each change's facts after
-  -- its body. Reads the next changes that the caller may see, including unreadable ones: at most `changes`, and at most
-  -- `bytes`, which only a single change may exceed. Returns one of:
+  -- ARGV: org, all ('1' or empty), position, changes, bytes, and optionally `facts` to get each change's facts (extra
+  -- details, such as the writer's name) after its body.
+  --
+  -- Reads the next changes that the caller may see, including unreadable ones: at most `changes`, and at most `bytes`,
+  -- which only a single change may exceed. Returns one of:
   --   `changes`, the new position, '1' if there are more, then revision, change and body (empty for a deletion) of each
   --   `lost`, the oldest position from which all changes are available
   --   `future`, if the position was never assigned

@@ -1,6 +1,10 @@
--- The work queue of the history index. Consumers claim (lease) the organizations with pending revisions round-robin, so
--- that one organization's backlog delays no other. While an organization is claimed, its score in TURNS_HISTORY is the
--- time at which the claim expires, in microseconds.
+-- The work queue of the history index. A revision is pending until that index has stored it, and failed if the index
+-- has rejected it. Meanwhile, its content stays in the Redis stream of changes. The history's epoch is a number that
+-- changes whenever the index is replaced.
+--
+-- Consumers claim (lease) the organizations with pending revisions round-robin, so that one organization's backlog
+-- delays no other. While an organization is claimed, its score in TURNS_HISTORY is the time at which the claim expires,
+-- in microseconds.
 
 local HISTORY_PAGE = 500
 
@@ -43,10 +47,11 @@ local function next_of_history(org, max)
   end
 end
 
--- ARGV: limit, bytes, claimUs. Claims organizations, those that have waited longest first, and returns the oldest
--- revisions of each: an equal share of the limit and of the bytes of bodies, at least one. The answer is the claim, the
--- epoch of the history, the newest revision of the stream, the number of pending revisions, and the entries of the
--- claimed ones, with their bodies.
+-- ARGV: limit, bytes, claimUs.
+--
+-- Claims organizations, those that have waited longest first, and returns the oldest revisions of each: an equal share
+-- of the limit and of the bytes of bodies, at least one. The answer is the claim, the epoch of the history, the newest
+-- revision of the stream, the number of pending revisions, and the entries of the claimed ones, with their bodies.
 function api.claim_history(_, args)
   retry_failed_history_page()
   local oldest = redis.call('ZRANGE', PENDING_HISTORY, 0, 0)[1]
@@ -88,8 +93,9 @@ function api.claim_history(_, args)
 end
 
 -- ARGV: epoch of the history before the write, claim (or empty), then revision and organization (or empty) of each
--- stored revision. Marks them as stored, unless the epoch has changed, because their index may be lost. Then ends the
--- claim.
+-- stored revision.
+--
+-- Marks them as stored, unless the epoch has changed, because their index may be lost. Then ends the claim.
 function api.mark_history(_, args)
   local epoch, claim = table.remove(args, 1), table.remove(args, 1)
   if epoch == text(redis.call('HGET', STATE, 'historyEpoch')) then
@@ -115,8 +121,9 @@ function api.mark_history(_, args)
   end
 end
 
--- ARGV: plan, and two revisions. Returns 1 if the history has rejected a revision of the plan between them, or has
--- rejected too many to tell.
+-- ARGV: plan, and two revisions.
+--
+-- Returns 1 if the history has rejected a revision of the plan between them, or has rejected too many to tell.
 function api.may_have_rejected(_, args)
   local failed = redis.call('ZRANGE', FAILED_HISTORY, '(' .. args[2], '(' .. args[3], 'BYSCORE', 'LIMIT', 0, HISTORY_PAGE)
   if #failed == HISTORY_PAGE then return 1 end
@@ -127,8 +134,10 @@ function api.may_have_rejected(_, args)
   return 0
 end
 
--- ARGV: a time in milliseconds, or none for now. Records a gap in the history: it may lack writes of change sets that
--- began up to that time.
+-- ARGV: a time in milliseconds, or none for now.
+--
+-- Records a gap in the history: it may lack writes of change sets (groups of related writes) that began up to that
+-- time.
 function api.note_gap(_, args)
   local at = math.min(tonumber(args[1] or '') or math.huge, tonumber(now_ms()))
   if at > tonumber(redis.call('HGET', STATE, 'historyGapAt') or '0') then

@@ -1,5 +1,14 @@
 -- State of the index reconciler, which restores indices that were deleted from Elasticsearch, or replaced by others of
--- the same name. It uses these fields of `state`:
+-- the same name.
+--
+-- A generation is one physical search index, and the live one serves searches. The history is the index of all
+-- revisions. The stream is the Redis stream of recent changes. A plan or revision is pending while it waits to be
+-- indexed. A pending plan has the score 0 if none of its revisions is known to be searchable.
+--
+-- A "known UUID" is the one that the caller last read from Redis. If Redis has another one by now, a function does
+-- nothing.
+--
+-- The reconciler uses these fields of the hash `state`:
 --
 --   liveUuid       UUID of the live index; absent until a process has read it, `new` until the index is created
 --   replacement    number of the last live index that began empty although there were plans
@@ -20,8 +29,9 @@ function api.index_state()
     isComplete = redis.call('EXISTS', PLANS) == 1 and pending_count() == 0 and backfill_count() == 0 })
 end
 
--- ARGV: live generation, its known UUID, its new UUID. Stores the new UUID. Returns 0 if the state has changed
--- meanwhile.
+-- ARGV: live generation, its known UUID, its new UUID.
+--
+-- Stores the new UUID. Returns 0 if the state has changed meanwhile.
 function api.note_live_index(_, args)
   local state = redis.call('HMGET', STATE, 'live', 'liveUuid')
   if state[1] ~= args[1] or text(state[2]) ~= args[2] then return 0 end
@@ -40,8 +50,10 @@ local function end_rebuild()
 end
 
 -- ARGV: live generation and its known UUID (both empty if there is none), then generations whose indices must be
--- removed. Names a new live generation, which must get all plans. Until a plan is there, no revision of it counts as
--- searchable. Returns the new name; an empty string if the state has changed meanwhile.
+-- removed.
+--
+-- Names a new live generation, which must get all plans. Until a plan is there, no revision of it counts as searchable.
+-- Returns the new name; an empty string if the state has changed meanwhile.
 function api.replace_live_index(_, args)
   local state = redis.call('HMGET', STATE, 'live', 'liveUuid')
   if text(state[1]) ~= args[1] or text(state[2]) ~= args[2] then return '' end
@@ -57,9 +69,10 @@ function api.replace_live_index(_, args)
   return generation_of(number)
 end
 
--- ARGV: known UUID of the history's index, its new UUID. Stores the new UUID, and starts to make the whole stream
--- pending again, because revisions that count as stored may be only in the old index. Returns 0 if the state has
--- changed meanwhile.
+-- ARGV: known UUID of the history's index, its new UUID.
+--
+-- Stores the new UUID, and starts to make the whole stream pending again, because revisions that count as stored may be
+-- only in the old index. Returns 0 if the state has changed meanwhile.
 function api.note_history_index(_, args)
   if text(redis.call('HGET', STATE, 'historyUuid')) ~= args[1] then return 0 end
   redis.call('HSET', STATE, 'historyUuid', args[2], 'historyEpoch', digits(next_number()), 'historyFrom', '0')
@@ -67,8 +80,10 @@ function api.note_history_index(_, args)
   return 1
 end
 
--- ARGV: known UUID of the history's index. Records its loss, and stops trimming until the whole stream is pending for a
--- new one. Returns the first revision of the stream; nil if the state has changed meanwhile.
+-- ARGV: known UUID of the history's index.
+--
+-- Records that this index is lost. The stream is then not trimmed until all its revisions are pending for a new index.
+-- Returns the first revision of the stream; nil if the state has changed meanwhile.
 function api.replace_history_index(_, args)
   if text(redis.call('HGET', STATE, 'historyUuid')) ~= args[1] then return nil end
   local first = entry('XRANGE', '-', '+')
@@ -79,8 +94,10 @@ function api.replace_history_index(_, args)
   return before
 end
 
--- ARGV: limit. Makes the next entries of the stream pending for a new index of the history. Returns their number; 0
--- when this is complete.
+-- ARGV: limit.
+--
+-- Makes the next entries of the stream pending for a new index of the history. Returns their number; 0 when this is
+-- complete.
 function api.restore_history(_, args)
   local from = redis.call('HGET', STATE, 'historyFrom')
   if not from then return 0 end

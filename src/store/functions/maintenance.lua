@@ -1,4 +1,5 @@
--- Tasks of the relay and the sweeper: trimming the stream, and removing old data.
+-- Trims the Redis stream of changes, and removes old data. These are tasks of the relays, the processes that publish
+-- the stream to RabbitMQ. The argument `group` is their Redis consumer group.
 
 -- Returns the lowest revision in a sorted set; infinite if it is empty.
 local function oldest_of(key)
@@ -44,10 +45,11 @@ local function remove_entries(entries)
   redis.call('XTRIM', CHANGES, 'MINID', digits(tonumber(revision_of(entries[#entries][1])) + 1))
 end
 
--- ARGV: group, keepUs, maxBytes. Removes the oldest entries of the stream. Stops at the first one that is younger than
--- keepUs, that the group has not acknowledged, or that the history lacks or has rejected, because such a revision is
--- stored nowhere else. If the stream takes more than maxBytes, age does not matter. Returns the number of removed
--- entries, at most a page.
+-- ARGV: group, keepUs, maxBytes.
+--
+-- Removes the oldest entries of the stream. Stops at the first one that is younger than keepUs, that the group has not
+-- acknowledged, or that the history lacks or has rejected, because such a revision is stored nowhere else. If the
+-- stream takes more than maxBytes, age does not matter. Returns the number of removed entries, at most a page.
 function api.trim(_, args)
   local group, keep_us, max_bytes = args[1], tonumber(args[2]), tonumber(args[3])
   local boundary
@@ -73,8 +75,10 @@ function api.trim(_, args)
   return #entries
 end
 
--- ARGV: group, idleMs. Removes relays from the group that have been silent for idleMs and have no unacknowledged
--- changes. Otherwise the group would keep every relay that ever ran.
+-- ARGV: group, idleMs.
+--
+-- Removes relays from the group that have been silent for idleMs and have no unacknowledged changes. Otherwise the
+-- group would keep every relay that ever ran.
 function api.retire(_, args)
   local group, idle_ms = args[1], tonumber(args[2])
   local found, readers = pcall(redis.call, 'XINFO', 'CONSUMERS', CHANGES, group)
@@ -90,9 +94,11 @@ function api.retire(_, args)
   return retired
 end
 
--- ARGV: group, limit. After the clock was set back, an unacknowledged change has an idle time of 0 until the clock
--- catches up. No other relay would take it over, and the stream could not be trimmed. Claiming it for the same relay
--- makes its idle time count from now. For a change that was really just received, that makes no difference.
+-- ARGV: group, limit.
+--
+-- After the clock was set back, an unacknowledged change has an idle time of 0 until the clock catches up. No other
+-- relay would take it over, and the stream could not be trimmed. Claiming it for the same relay makes its idle time
+-- count from now. For a change that was really just received, that makes no difference.
 function api.correct_idle_times(_, args)
   local group = args[1]
   for _, held in ipairs(redis.call('XPENDING', CHANGES, group, '-', '+', args[2])) do
@@ -104,7 +110,9 @@ end
 -- The highest allowed LEASE_MS. It is assumed for leases of 1.3.0 and earlier, which do not store their duration.
 local MAX_LEASE_MS = 600000
 
--- ARGV: name, holder, milliseconds. Takes or renews a lease. Returns 0 if another holder has it.
+-- ARGV: name, holder, milliseconds.
+--
+-- Takes or renews a lease. Returns 0 if another holder has it.
 function api.lease(_, args)
   local key = ROOT .. 'lease:' .. args[1]
   local held = redis.call('GET', key)
@@ -131,9 +139,12 @@ local function forget_leaving(plan, searchable, before, budget)
   return count, tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2] or math.huge)
 end
 
--- ARGV: limit, ageUs. Deletes expired reservations, and what is known about removed objects and deleted plans, if the
--- removal is searchable and older than ageUs. Skips pending and failed plans. Returns the number of checked plans,
--- which is lower than the limit if there is nothing more to delete.
+-- ARGV: limit, ageUs.
+--
+-- Deletes expired reservations of objectIds (reserved.lua). Also deletes the records of removed objects and deleted
+-- plans, once searches reflect the removal and it is older than ageUs. Skips plans that are not indexed yet, or that
+-- the index has rejected. Returns the number of checked plans, which is lower than the limit if there is nothing more
+-- to delete.
 function api.forget(_, args)
   local now = now_us()
   if forget_reserved(now) then return tonumber(args[1]) end
@@ -165,15 +176,18 @@ function api.forget(_, args)
   return #old
 end
 
--- ARGV: name of a hash, '1' to clear it first (or empty), then fields and values. Stores what processes report, even
--- while Redis has no memory for other writes.
+-- ARGV: name of a hash, '1' to clear it first (or empty), then fields and values.
+--
+-- Stores what processes report, even while Redis has no memory for other writes.
 function api.set_notes(_, args)
   local key = ROOT .. args[1]
   if args[2] == '1' then redis.call('DEL', key) end
   if #args > 2 then redis.call('HSET', key, unpack(args, 3)) end
 end
 
--- ARGV: group. Creates the consumer group at the start of the stream, unless it exists.
+-- ARGV: group.
+--
+-- Creates the consumer group at the start of the stream, unless it exists.
 function api.ensure_group(_, args)
   local created = redis.pcall('XGROUP', 'CREATE', CHANGES, args[1], '0', 'MKSTREAM')
   if not created.err then return 1 end

@@ -1,4 +1,6 @@
--- What organizations declare about their markets. Declarations are not plans, so they are not in the stream of changes.
+-- What organizations declare about their markets. A market is one state and plan year. Its declaration has parts, such
+-- as its ZIP codes and its optional plans. Those count toward the benchmark premium for the tax credit, but are never
+-- reported as missing. Declarations are not plans, so they are not in the stream of changes.
 --
 -- `markets`        hash: organization -> sequence number of its last declaration
 -- `markets:<org>`  hash: <state>:<year>:<part> -> the part as JSON
@@ -61,8 +63,10 @@ do
   end
 
   -- ARGV: org, '1' if memory is tight (or empty), the field of the market's optional plans, the ids that leave that
-  -- list as JSON, then the field and JSON of each part. Returns the number of the write; or, without writing, `limit`
-  -- if the organization would exceed its limits, and `memory` if its declarations would grow while memory is tight.
+  -- list as JSON, then the field and JSON of each part.
+  --
+  -- Returns the number of the write; or, without writing, `limit` if the organization would exceed its limits, and
+  -- `memory` if its declarations would grow while memory is tight.
   function api.declare_market(_, args)
     local org, optional, parts = args[1], args[3], to_table({ unpack(args, 5) })
     if not parts[optional] and args[4] ~= '[]' and redis.call('HEXISTS', markets_of(org), optional) == 1 then
@@ -77,12 +81,16 @@ do
     return number
   end
 
-  -- ARGV: org, and fields. Returns the JSON of each; nil for those that are not declared.
+  -- ARGV: org, and fields.
+  --
+  -- Returns the JSON of each; nil for those that are not declared.
   function api.read_market(_, args)
     return redis.call('HMGET', markets_of(args[1]), unpack(args, 2))
   end
 
-  -- ARGV: org, state, maximum number of years. Returns the JSON of its ZIP codes in the newest years, oldest first.
+  -- ARGV: org, state, maximum number of years.
+  --
+  -- Returns the JSON of its ZIP codes in the newest years, oldest first.
   function api.read_zip_codes(_, args)
     local key, fields = markets_of(args[1]), {}
     for _, field in ipairs(redis.call('HKEYS', key)) do
@@ -93,8 +101,11 @@ do
     return redis.call('HMGET', key, unpack(fields, math.max(1, #fields - args[3] + 1)))
   end
 
-  -- ARGV: org, or empty for all. Returns the store's last sequence number, its newest revision, a revision after which
-  -- the organization has no change, the sequence number of its last declaration, and the search index's epoch.
+  -- ARGV: org, or empty for all.
+  --
+  -- Returns the store's last sequence number, its newest revision, a revision after which the organization has no
+  -- change, the sequence number of its last declaration, and the search index's epoch, which changes whenever the index
+  -- is replaced.
   function api.market_state(_, args)
     local org = args[1]
     local state = redis.call('HMGET', STATE, 'number', 'head', 'epoch')
@@ -108,8 +119,11 @@ do
     return { state[1] or '0', head, newest, redis.call('HGET', ROOT .. 'markets', org) or '0', state[3] or '0' }
   end
 
-  -- ARGV: org (or empty for all), set, cursor. Returns the next cursor and a page of the organization's plans in the
-  -- set: `failed`, `pending`, or `doubted`, which has all plans if a lost index is being replaced, and else none.
+  -- ARGV: org (or empty for all), set, cursor.
+  --
+  -- Returns the next cursor and a page of the organization's plans in the set: `failed` (rejected by the index),
+  -- `pending` (not indexed yet), or `doubted`. The last one has all plans if a lost index is being replaced, and else
+  -- none.
   function api.unindexed(_, args)
     local org, set, cursor = args[1], args[2], args[3]
     local command, key = 'ZSCAN', org == '' and PENDING or pending_of(org)

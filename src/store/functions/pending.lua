@@ -1,4 +1,6 @@
--- Pending plans, whose latest changes are not searchable yet, and the seeding of the backfill queue.
+-- Pending plans, whose latest changes are not searchable yet, and the seeding (filling) of `backfill`, the queue of
+-- plans that a new index still needs. A plan's score in PENDING is its oldest revision that is not searchable. A plan
+-- is failed if the index has rejected it.
 --
 -- For a rebuild or a lost index, all existing plans must be added to `backfill`. One call would block Redis for too
 -- long, so they are added page by page: `seedFrom` and `seedTo` in `state` are the range of revisions whose plans must
@@ -25,7 +27,7 @@ local function clear_pending(plan, org, former)
 end
 
 -- Makes a revision pending for the history, and adds its organization to the round-robin queue unless it is there. The
--- organization is empty for an unreadable entry, and for the repair of an unknown plan.
+-- organization is empty for an unreadable entry of the stream of changes, and for the repair of an unknown plan.
 local function set_pending_history(revision, org)
   redis.call('ZADD', PENDING_HISTORY, revision, revision)
   redis.call('ZADD', pending_history_of(org), revision, revision)
@@ -106,13 +108,13 @@ local function needs_backfill(plan)
   return fields[2] ~= false and is_unseeded(seed, fields[1])
 end
 
--- Requests that a consumer claims and writes a plan, changed or not.
+-- Requests that a consumer claims (leases) and writes a plan, changed or not.
 local function request_write(plan)
   if not redis.call('ZSCORE', BACKFILL, plan) then redis.call('ZADD', CLAIMS, 'NX', 0, plan) end
 end
 
--- Ends the requests to write a plan, and this claim on it, if any. Claims of other consumers stay: they may still write
--- an older state, and die before anybody notices.
+-- Ends the requests to write a plan, and this claim on it, if any. Claims of other consumers stay. Such a consumer may
+-- still write an older state and then die, and only its expired claim gets the plan written again.
 local function finish_claim(plan, claim)
   for _, key in ipairs({ CLAIMS, BACKFILL }) do
     local score = redis.call('ZSCORE', key, plan)

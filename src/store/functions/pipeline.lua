@@ -1,6 +1,7 @@
--- The data of getPipeline, read at one moment.
+-- The data of `GET /v1/pipeline`, which shows how far indexing has come, read at one moment.
 
--- Returns the oldest pending revision. Ignores plans with the score 0, which have no age.
+-- Returns the oldest revision that is not searchable yet, which is the lowest score in PENDING. Ignores the score 0,
+-- which is not a revision: it marks plans that the index may lack altogether.
 local function oldest_pending()
   return redis.call('ZRANGE', PENDING, '(0', '+inf', 'BYSCORE', 'LIMIT', 0, 1, 'WITHSCORES')[2]
 end
@@ -8,8 +9,8 @@ end
 -- Maximum number of unread stream entries to count if Redis does not report their number.
 local MAX_UNREAD = 100
 
--- Returns the number of entries that the group has not acknowledged, and the revision of the oldest one. Returns
--- nothing if the group does not exist.
+-- Returns the number of stream entries that the relays' consumer group has not acknowledged, and the revision of the
+-- oldest one. Returns nothing if the group does not exist.
 local function unannounced(group)
   local found, groups = pcall(redis.call, 'XINFO', 'GROUPS', CHANGES)
   if not found or groups.err then return nil, nil end
@@ -24,7 +25,9 @@ local function unannounced(group)
   end
 end
 
--- ARGV: group of the relays. Returns JSON, with revisions as strings.
+-- ARGV: group of the relays.
+--
+-- Returns JSON, with revisions as strings.
 function api.pipeline(_, args)
   local first = entry('XRANGE', '-', '+')
   local last = entry('XREVRANGE', '+', '-')

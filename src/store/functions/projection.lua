@@ -1,9 +1,15 @@
 -- The Redis side of search indexing. The relay announces a change in RabbitMQ. A consumer then reads the plan
 -- (`api.present`), writes it to each generation (physical index), and marks it as searchable (`api.mark`). "Search
 -- projection" in src/store/PROTOCOL.md specifies and justifies these steps.
+--
+-- A plan is pending until it is marked, and failed if the index has rejected it. Its score in PENDING is its oldest
+-- unsearchable revision. A claim is a lease under which a consumer indexes a plan without a message. A repair rewrites
+-- a plan and deletes its stray documents, and each request for one has a new token. The epoch is a number that changes
+-- whenever the generations in use do.
 
--- ARGV: group, milliseconds since the announcement, then revision and plan of each change. Acknowledges the changes,
--- and stores the time of the announcement in each plan that has not changed since.
+-- ARGV: group, milliseconds since the announcement, then revision and plan of each change.
+--
+-- Acknowledges the changes, and stores the time of the announcement in each plan that has not changed since.
 function api.announced(_, args)
   local group, at_ms = args[1], math.floor(now_us() / 1000) - args[2]
   local ids = {}
@@ -43,8 +49,10 @@ local function is_done(plan)
 end
 
 -- ARGV: bytes, then for each plan its id, and '1' for a later attempt, 'claim' for the first one under a claim, or an
--- empty string. Returns each plan's present state (see `snapshot`), or an empty string if the plan needs no write.
--- Stops after `bytes` of bodies and removed objects, which count as 64 bytes each, but returns at least one plan.
+-- empty string.
+--
+-- Returns each plan's present state (see `snapshot`), or an empty string if the plan needs no write. Stops after
+-- `bytes` of bodies and removed objects, which count as 64 bytes each, but returns at least one plan.
 function api.present(_, args)
   local state = redis.call('HMGET', STATE, 'epoch', 'live', 'next')
   local left = tonumber(args[1])
@@ -183,8 +191,10 @@ local function mark_one(seen, state, now_ms)
   return 'repair'
 end
 
--- ARGV: JSON of [{plan, revision, epoch, token, claim?, reason?, deliveredAgoMs?, indexedAgoMs?}]. Marks plans that are
--- searchable in the state that was read. `reason`: why the next generation rejected the plan. Returns for each:
+-- ARGV: JSON of [{plan, revision, epoch, token, claim?, reason?, deliveredAgoMs?, indexedAgoMs?}].
+--
+-- Marks plans that are searchable in the state that was read. `reason`: why the next generation rejected the plan.
+-- Returns for each:
 --   done    the plan is no longer pending
 --   kept    the plan stays pending for a newer revision, or for a repair that was requested meanwhile
 --   repair  the write may have left the index wrong, so a repair was requested
@@ -205,8 +215,9 @@ local function fail_claimed(found, seen, attempts)
   return true
 end
 
--- ARGV: JSON of {plan, revision, epoch, token, claim?, reason}. Moves a rejected plan from pending to failed. Returns 0
--- if it has changed since it was read.
+-- ARGV: JSON of {plan, revision, epoch, token, claim?, reason}.
+--
+-- Moves a rejected plan from pending to failed. Returns 0 if it has changed since it was read.
 function api.fail_plan(_, args)
   local seen = cjson.decode(args[1])
   local found = compare(seen.plan, seen, text(redis.call('HGET', STATE, 'epoch')))
@@ -218,8 +229,10 @@ function api.fail_plan(_, args)
   return fail(seen.plan, found, seen) and 1 or 0
 end
 
--- ARGV: plans. Returns for each org, revision ('0' if it is unknown), searchable revision, '1' if pending, entry in
--- FAILED, trace, time of the commit, and the times of TIMES. With a score of 0, no revision counts as searchable.
+-- ARGV: plans.
+--
+-- Returns for each org, revision ('0' if it is unknown), searchable revision, '1' if pending, entry in FAILED, trace,
+-- time of the commit, and the times of TIMES. With a score of 0, no revision counts as searchable.
 function api.indexing(_, args)
   local seed, answer = seeding(), {}
   for _, plan in ipairs(args) do

@@ -5,7 +5,9 @@ local function may_see(org, all, owner)
 end
 
 -- ARGV: objectId, org, all ('1' or empty), '1' to read the plan that contains the object, or empty if the id must be
--- that of a plan. Returns id, body, revision and org of the plan; an empty list if the caller may not see it.
+-- that of a plan.
+--
+-- Returns id, body, revision and org of the plan; an empty list if the caller may not see it.
 function api.read_plan(_, args)
   local plan = args[4] == '1' and redis.call('HGET', OBJECTS, args[1]) or args[1]
   local key = plan_key(plan)
@@ -16,9 +18,10 @@ function api.read_plan(_, args)
   return { plan, body, fields[2], fields[1] }
 end
 
--- ARGV: org, all ('1' or empty), a number of bytes, and then pairs of a plan and a revision. Returns for each pair the
--- body, or only its size once the bodies so far have that many bytes. Returns 0 instead if the revision is not the
--- plan's current one, or if the caller may not see it.
+-- ARGV: org, all ('1' or empty), a number of bytes, and then pairs of a plan and a revision.
+--
+-- Returns for each pair the body, or only its size once the bodies so far have that many bytes. Returns 0 instead if
+-- the revision is not the plan's current one, or if the caller may not see it.
 function api.read_current(_, args)
   local left, answer = tonumber(args[3]), {}
   for i = 4, #args, 2 do
@@ -32,7 +35,9 @@ function api.read_current(_, args)
   return answer
 end
 
--- ARGV: revision and plan of each change. Returns the long_body of each; nil if the stream no longer has it.
+-- ARGV: revision and plan of each change.
+--
+-- Returns the long_body of each; nil if the stream no longer has it.
 function api.bodies(_, args)
   local bodies = {}
   for i = 1, #args, 2 do bodies[#bodies + 1] = long_body(args[i], args[i + 1]) end
@@ -62,9 +67,11 @@ local function oldest_of_history(org, max)
   return redis.call('ZRANGE', key, 0, 0)[1] or '', #stale
 end
 
--- ARGV: pairs of a projection (`search` or `history`) and an organization (or empty for all). Returns for each the
--- oldest revision that the projection lacks, empty if there is none. While a lost search index is being replaced, this
--- is 0. If the history lacks any, its consumers are told that somebody waits.
+-- ARGV: pairs of a projection (`search` or `history`) and an organization (or empty for all).
+--
+-- Returns for each the oldest revision that the projection lacks, empty if there is none. While a lost search index is
+-- being replaced, this is 0. If the history lacks any, this also wakes its consumers, which would otherwise gather
+-- revisions for a few seconds.
 function api.oldest_pending(_, args)
   local has_doubts = redis.call('HEXISTS', STATE, 'seedDoubts') == 1
   local left, dropped = MAX_STALE, 0

@@ -1,4 +1,5 @@
 -- A generation is one physical search index. A rebuild fills the next generation, which then replaces the live one.
+-- `backfill` is the queue of plans that the new generation still needs. Consumers claim (lease) plans from it.
 --
 --   requested ── index created ──► filling ── all plans are written ──► closed ── alias moved ──► finished
 --   filling or closed ── failed or abandoned ──► abandoning ── index removed ──► ended
@@ -44,7 +45,8 @@ local function accept(state, plan)
   if state.rebuild then redis.call('HDEL', rejections_key(state.rebuild), plan) end
 end
 
--- Makes the next page of failed plans pending again, while `retryFailed`, the cursor of the page, is set.
+-- Queues the next page of failed (rejected) plans for indexing, which makes them pending again. Does nothing unless
+-- `retryFailed`, the cursor of that page, is set.
 local function retry_failed_page()
   local cursor = redis.call('HGET', STATE, 'retryFailed')
   if not cursor then return end
@@ -77,7 +79,8 @@ local function drop_backfill()
   redis.call('ZREMRANGEBYSCORE', BACKFILL, 0, 0)
 end
 
--- Ends the rebuild with this live generation. The new epoch makes api.mark distrust writes based on earlier reads.
+-- Ends the rebuild with this live generation. It also changes `epoch`. By that, api.mark recognizes a consumer that
+-- read a plan before now, and may have written it to the wrong index.
 local function end_with(live)
   redis.call('HSET', STATE, 'live', live, 'epoch', digits(next_number()))
   redis.call('HDEL', STATE, 'liveUuid', 'rebuild', 'next', 'closed', 'abandoning')
@@ -85,7 +88,9 @@ local function end_with(live)
   retry_failed()
 end
 
--- ARGV: hash of the mapping, actor. Requests a rebuild, unless there is one. Returns its id, and '1' if it is new.
+-- ARGV: hash of the mapping, actor.
+--
+-- Requests a rebuild, unless there is one. Returns its id, and '1' if it is new.
 function api.rebuild_request(_, args)
   local running = redis.call('HGET', STATE, 'rebuild')
   if running then return { running, '' } end
@@ -100,8 +105,10 @@ function api.rebuild_request(_, args)
   return { id, '1' }
 end
 
--- ARGV: id. Starts filling the next generation, whose index must exist: every consumer writes to it, and backfill
--- writes all plans. Returns 0 if the rebuild has ended.
+-- ARGV: id.
+--
+-- Starts filling the next generation, whose index must exist: every consumer writes to it, and backfill writes all
+-- plans. Returns 0 if the rebuild has ended.
 function api.rebuild_begin(_, args)
   local state = redis.call('HMGET', STATE, 'rebuild', 'next')
   if state[1] ~= args[1] then return 0 end
@@ -113,8 +120,10 @@ function api.rebuild_begin(_, args)
   return 1
 end
 
--- ARGV: id. Closes the next generation before it becomes live: plans that it rejects from now on have failed. Returns 0
--- while plans must still be written or are rejected, or if the rebuild is being abandoned.
+-- ARGV: id.
+--
+-- Closes the next generation before it becomes live: plans that it rejects from now on have failed. Returns 0 while
+-- plans must still be written or are rejected, or if the rebuild is being abandoned.
 function api.rebuild_close(_, args)
   local state = redis.call('HMGET', STATE, 'rebuild', 'next', 'closed', 'abandoning')
   if state[1] ~= args[1] or not state[2] or state[4] then return 0 end
@@ -131,9 +140,10 @@ local function is_abandoned(generation)
   return outcome and outcome ~= 'finished'
 end
 
--- ARGV: the live generation, and the generation that the search alias points to. Makes the latter live, because a
--- rebuild has moved the alias, or Redis was restored to a state before a rebuild ended. Returns 0 if the state has
--- changed meanwhile, or a rebuild fills another generation or was abandoned.
+-- ARGV: the live generation, and the generation that the search alias points to.
+--
+-- Makes the latter live, because a rebuild has moved the alias, or Redis was restored to a state before a rebuild
+-- ended. Returns 0 if the state has changed meanwhile, or a rebuild fills another generation or was abandoned.
 function api.adopt_generation(_, args)
   local live, aliased = args[1], args[2]
   local state = redis.call('HMGET', STATE, 'live', 'rebuild', 'next')
@@ -150,8 +160,10 @@ function api.adopt_generation(_, args)
   return 1
 end
 
--- ARGV: id, outcome (failed | abandoned), reason. Prevents the rebuild from finishing. It ends when its index is
--- removed, or at once if it has none yet. Returns 0 if it has ended or is being abandoned already.
+-- ARGV: id, outcome (failed | abandoned), reason.
+--
+-- Prevents the rebuild from finishing. It ends when its index is removed, or at once if it has none yet. Returns 0 if
+-- it has ended or is being abandoned already.
 function api.rebuild_abandon(_, args)
   local state = redis.call('HMGET', STATE, 'rebuild', 'next', 'abandoning')
   if state[1] ~= args[1] or state[3] then return 0 end
@@ -165,7 +177,9 @@ function api.rebuild_abandon(_, args)
   return 1
 end
 
--- ARGV: id, '1' to request another one (or empty). Ends an abandoned rebuild after its index was removed.
+-- ARGV: id, '1' to request another one (or empty).
+--
+-- Ends an abandoned rebuild after its index was removed.
 function api.rebuild_clear(_, args)
   local state = redis.call('HMGET', STATE, 'rebuild', 'live', 'abandoning')
   if state[1] ~= args[1] or not state[3] then return 0 end
@@ -189,7 +203,9 @@ local function find_rebuild(id)
     rejections = #rejections > 0 and rejections or nil }
 end
 
--- ARGV: id, or empty for the requested or running rebuild. Returns JSON; nil if there is none.
+-- ARGV: id, or empty for the requested or running rebuild.
+--
+-- Returns JSON; nil if there is none.
 function api.rebuild_read(_, args)
   local found = find_rebuild(args[1])
   return found and cjson.encode(found)

@@ -1,9 +1,11 @@
--- Requests to write plans and revisions again.
+-- Requests to write plans and revisions to Elasticsearch again. Until that is done, they are pending. A plan's score in
+-- `pending` is normally its oldest unsearchable revision. `backfill` is the queue of plans that a rebuild waits for.
 
--- ARGV: '1' to add the plans to `backfill`, too (or empty), then plans. Requests a repair of each plan, even if it is
--- unknown, or pending already: a consumer may have read it before the request. Its score in `pending` becomes 0,
--- because no revision is known to be searchable any more. Failed plans stay failed, since they would be rejected again.
--- Returns the number of requested repairs.
+-- ARGV: '1' to add the plans to `backfill`, too (or empty), then plans.
+--
+-- Requests a repair of each plan, even if it is unknown, or pending already: a consumer may have read it before the
+-- request. Its score in `pending` becomes 0, because no revision is known to be searchable any more. Plans that the
+-- index has rejected are skipped, since they would be rejected again. Returns the number of requested repairs.
 function api.request_repair(_, args)
   local requested = 0
   for _, plan in ipairs({ unpack(args, 2) }) do
@@ -18,7 +20,9 @@ function api.request_repair(_, args)
   return requested
 end
 
--- ARGV: revisions. Makes those that are still in the stream pending for the history again. Returns their number.
+-- ARGV: revisions.
+--
+-- Makes those that are still in the stream pending for the history again. Returns their number.
 function api.request_history(_, args)
   local requested = 0
   for _, revision in ipairs(args) do

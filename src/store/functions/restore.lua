@@ -3,8 +3,8 @@
 -- repeated.
 
 do
-  -- args: backup, id of the store, `born`, position before the first change. Returns `data` if the store has any, and
-  -- `other` if another backup was restored in part.
+  -- args: backup, id of the store, `born` (its first sequence number), the revision before the backup's first change.
+  -- Returns `data` if the store has any, and `other` if another backup was restored in part.
   local function begin(args)
     local state = redis.call('HMGET', STATE, 'restoring', 'head')
     if state[1] then return state[1] == args[1] and 'ready' or 'other' end
@@ -31,7 +31,8 @@ do
     api.store_dead_letter(nil, args)
   end
 
-  -- Opens the store. `historyFrom` makes the history store the whole stream again, and stops trimming until then.
+  -- Opens the store. `historyFrom` makes the history index store the whole stream of changes again, and stops trimming
+  -- until then.
   local function finish()
     redis.call('HSET', STATE, 'format', FORMAT, 'historyFrom', '0')
     -- Assume that the history has a gap, because a backup does not record whether it had one.

@@ -1,8 +1,11 @@
 -- Shares Elasticsearch's memory among the costly searches of all API processes: see search-turns.ts. A turn is one
--- search's reservation of memory. The keys begin with `lease:`, which every release's backup knows to leave out.
+-- search's reservation of memory. Its owner is the caller who sent the search. The keys begin with `lease:`, which
+-- every release's backup knows to leave out.
 
--- ARGV: owner, turn, maxBytes, leaseMs, patienceMs. A turn is '<bytes> <id>'. Returns 1 if the search may run.
--- Otherwise, the owner keeps its place in line, as long as it asks again within patienceMs.
+-- ARGV: owner, turn, maxBytes, leaseMs, patienceMs. A turn is '<bytes> <id>'.
+--
+-- Returns 1 if the search may run. Otherwise, the owner keeps its place in line, as long as it asks again within
+-- patienceMs.
 function api.take_search_turn(_, args)
   local owner, turn, max_bytes, lease_ms = args[1], args[2], tonumber(args[3]), tonumber(args[4])
   local running, line, asked = ROOT .. 'lease:searches', ROOT .. 'lease:searches:line', ROOT .. 'lease:searches:asked'
@@ -36,7 +39,9 @@ function api.take_search_turn(_, args)
   return begins and 1 or 0
 end
 
--- ARGV: turn, milliseconds. Sets a running turn to expire that many milliseconds from now.
+-- ARGV: turn, milliseconds.
+--
+-- Sets a running turn to expire that many milliseconds from now.
 function api.end_search_turn(_, args)
   local running = ROOT .. 'lease:searches'
   redis.call('ZADD', running, 'XX', digits(now_us() + 1000 * args[2]), args[1])

@@ -63,8 +63,9 @@ do
   local function write_all(request, state, org, changes, parts)
     request.has_begun = true
     if next(parts) then
-      -- Write the declaration first. If it were newer than the plans, its claim that the market `agrees` with CMS's
-      -- landscape file would seem to cover these plans, too.
+      -- Write the market's declaration (markets.lua) before the plans. A declaration can state that the market `agrees`
+      -- with the landscape file, the government's official list of plans. If it were newer than these plans, that
+      -- statement would seem to cover them, too.
       state.number = digits(next_number())
       declarations.write(org, parts, state.number)
     end
@@ -99,7 +100,9 @@ do
 
   -- ARGV: a JSON envelope, then the body and objects of each write. The envelope is like commit_one's in commit.lua. It
   -- adds isDryRun, limits: {bytes, objects}, optionalPlans: {<field of a declaration>: ids}, and in place of one plan,
-  -- writes: [{operation, plan, org?, count, ifMatch?, base?, facts?}]. Returns a JSON list with one result.
+  -- writes: [{operation, plan, org?, count, ifMatch?, base?, facts?}].
+  --
+  -- Returns a JSON list with one result.
   function api.transact(_, args)
     local request, state = cjson.decode(args[1]), phases.read_state()
     request.operation, request.now = 'transact', now_us()

@@ -36,7 +36,7 @@ export function countFailed(store: Store): Promise<number> {
   return mapRedisErrors(store.redis.hlen(store.names.key('failed')));
 }
 
-/** Returns the number of changes in the stream. Throws `Failure('unavailable')`. */
+/** Returns the number of changes in the Redis stream of changes. Throws `Failure('unavailable')`. */
 export function countChanges(store: Store): Promise<number> {
   return mapRedisErrors(store.redis.xlen(store.names.changes));
 }
@@ -52,7 +52,7 @@ export interface PlanPage {
  * Reads the next existing plans by revision, above `after` and up to `upTo`; undefined at the end. The size of a page
  * is limited. A plan that is written meanwhile moves above `upTo` and may be left out. Throws `Failure('unavailable')`.
  *
- * @param buckets the checksum buckets whose plans to return; by default, all
+ * @param buckets the buckets (groups of plans, by the hash of their IDs) whose plans to return; by default, all
  */
 export async function readLiving(
   store: Store,

@@ -5,7 +5,10 @@ import type { Store } from '../connection.ts';
 import { type ChangeEntry, parseEach, type RawEntry } from '../feed/stream.ts';
 import { call } from '../library.ts';
 
-/** The consumer group that all relays share. */
+/**
+ * The consumer group that all relays share. A relay is a process that reads the Redis stream of changes, and publishes
+ * each change to RabbitMQ.
+ */
 export const group = 'relay';
 
 /** The parts of a change that the relay needs. */
@@ -130,7 +133,7 @@ export async function takeLease(store: Store, name: string, holder: string, ttlM
   return (await call(store, 'lease', name, holder, ttlMs)) === 1;
 }
 
-/** Numbers of pending plans. */
+/** Numbers of pending plans, whose latest changes are not searchable yet. */
 export interface Backlogs {
   readonly total: number;
   readonly byOrg: ReadonlyMap<string, number>;

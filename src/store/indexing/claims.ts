@@ -9,7 +9,10 @@ interface ClaimRequest {
   readonly claimMs: number;
   /** The longest `claimMs` of any consumer. A claim with more time left expires now: Redis' clock was set back. */
   readonly maxClaimMs?: number;
-  /** Plans that have been pending for longer are claimed, too, unless they are part of a reported backlog. */
+  /**
+   * Plans that have waited longer than this to be indexed are overdue, and are claimed, too. Plans that a consumer is
+   * about to write (`reportBacklog`) are exempt.
+   */
   readonly overdueMs: number;
   /** Maximum number of overdue plans. The default is `limit`. */
   readonly overdueLimit?: number;

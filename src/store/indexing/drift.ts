@@ -15,7 +15,7 @@ export interface Sums {
   readonly live: string | undefined;
   /** Only buckets that have or had documents. */
   readonly byBucket: ReadonlyMap<number, Sum>;
-  /** Buckets that have pending plans. */
+  /** Buckets that have pending plans, whose latest changes are not searchable yet. */
   readonly moving: ReadonlySet<number>;
 }
 
@@ -53,7 +53,7 @@ export async function writePositions(store: Store, uuid: string, positions: Posi
   await setNotes(store, 'positions', { ...Object.fromEntries(positions), index: uuid }, true);
 }
 
-/** The result of the last run of anti-entropy. */
+/** The result of the last run of anti-entropy, the periodic comparison of the search index with Redis. */
 export interface Drift {
   /** When the run was recorded, in milliseconds of Redis' clock. */
   readonly seenMs: number;

@@ -18,12 +18,12 @@ interface ClaimBounds {
   readonly claimMs: number;
 }
 
-/** Pending revisions that a consumer has claimed. */
+/** Pending revisions (not in the history yet) that a consumer has claimed. */
 export interface Claimed {
   readonly claim: string;
   /** Epoch of the history, which changes with each new index. */
   readonly epoch: string;
-  /** Newest revision of the stream. */
+  /** Newest revision in the Redis stream of changes. */
   readonly head: string;
   /** Whether there are other pending revisions. */
   readonly hasMore: boolean;

@@ -2,7 +2,7 @@ import type { Store } from '../connection.ts';
 import { mapRedisErrors } from '../errors.ts';
 import { call } from '../library.ts';
 
-/** Maximum number of stream entries per call, because a call blocks Redis. */
+/** Maximum number of entries of the Redis stream of changes per call, because a call blocks Redis. */
 const pageEntries = 500;
 
 /** The indices as Redis knows them. A UUID is undefined until a process has read it from Elasticsearch. */

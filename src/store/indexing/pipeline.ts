@@ -49,7 +49,7 @@ export interface Pipeline {
   readonly historyLost?: { readonly atMs: number; readonly before: string };
   /** Number of plans with a lost write that no operator has recovered or accepted; undefined before the first check. */
   readonly lostPlans?: number;
-  /** Undefined before the first run of anti-entropy. */
+  /** Undefined before the first run of anti-entropy, the periodic comparison of the search index with Redis. */
   readonly drift: Drift | undefined;
 }
 
@@ -58,7 +58,10 @@ export async function writeGauges(store: Store, depths: Readonly<Record<string, 
   await setNotes(store, 'gauges', { ...depths, observedAt: redisNowMs(store) }, true);
 }
 
-/** Stores the number of search consumers. In the hash `gauges`, earlier versions would report it as a queue. */
+/**
+ * Stores the number of search consumers. It has a hash of its own, because in the hash `gauges`, earlier versions would
+ * report it as a queue.
+ */
 export async function writeConsumers(store: Store, search: number): Promise<void> {
   await setNotes(store, 'gauges:consumers', { search, observedAt: redisNowMs(store) });
 }

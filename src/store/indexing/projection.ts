@@ -2,7 +2,7 @@ import { inGroups } from '../../lib/groups.ts';
 import type { Store } from '../connection.ts';
 import { call } from '../library.ts';
 
-/** A plan at one moment, for the search projection. Revisions and tokens are decimal strings. */
+/** A plan at one moment, as a consumer reads it to index it. Revisions and tokens are decimal strings. */
 export interface PlanSnapshot {
   readonly plan: string;
   /** `0` if the plan is unknown. */
@@ -20,7 +20,10 @@ export interface PlanSnapshot {
   readonly leaving: Readonly<Record<string, string>>;
   readonly bucket: number;
   readonly checksum: number;
-  /** Token of the requested repair; empty if there is none. */
+  /**
+   * Identifies the latest request to repair the plan, which means to rewrite it and delete its stray documents; empty
+   * if there is none.
+   */
   readonly token: string;
   readonly epoch: string;
   /** Name of the live index; empty if only the next one needs the plan. */
@@ -121,9 +124,9 @@ export function newestGeneration({ live, next }: Pick<PlanSnapshot, 'live' | 'ne
 }
 
 /**
- * The result of a mark. `done`: the plan is no longer pending; `kept`: it waits for a newer revision or repair;
- * `repair`: a repair was requested; `failed`: the plan is marked as failed, because the generation that is about to be
- * live rejected it.
+ * The result of marking a plan as searchable. `done`: the plan is no longer pending (waiting to be indexed); `kept`: it
+ * waits for a newer revision or repair; `repair`: a repair was requested; `failed`: the plan is marked as failed,
+ * because the generation that is about to be live rejected it.
  */
 type Marked = 'done' | 'kept' | 'repair' | 'failed';
 

@@ -32,8 +32,9 @@ export class RefillGuard {
   }
 
   /**
-   * The index's epoch as of the last look at Redis; undefined during a rebuild. It changes when a rebuild ends or the
-   * index is replaced, so within one epoch, only one version of Planbase writes to the index.
+   * The index's epoch, a number that identifies the physical indices in use, as of the last look at Redis; undefined
+   * during a rebuild. It changes when a rebuild ends or the index is replaced, so within one epoch, only one version of
+   * Planbase writes to the index.
    */
   get settledEpoch(): string | undefined {
     return this.#settledEpoch;

@@ -7,9 +7,9 @@ import { call } from '../library.ts';
 const maxPerCall = 250;
 
 /**
- * Requests a repair of these plans: a consumer claims each, and makes the index match Redis, including
- * documents that are not in the plan's tree. Unknown plans are repaired, too, but not failed ones. Returns the number
- * of requested repairs. Throws `Failure('unavailable')`.
+ * Requests a repair of these plans: a consumer claims each, and makes the index match Redis, including documents that
+ * are not in the plan's tree. Plans that Redis does not have are repaired, too, but not those that the index has
+ * rejected. Returns the number of requested repairs. Throws `Failure('unavailable')`.
  */
 export function requestRepairs(store: Store, plans: readonly string[]): Promise<number> {
   return request((page) => call(store, 'request_repair', '', ...page), plans);
@@ -21,8 +21,8 @@ export function requestWrites(store: Store, plans: readonly string[]): Promise<n
 }
 
 /**
- * Makes these revisions pending for history again, if the stream still has them. Returns their number. Throws
- * `Failure('unavailable')`.
+ * Queues these revisions for the history index again, if the Redis stream of changes still has them. Returns their
+ * number. Throws `Failure('unavailable')`.
  */
 export function requestHistory(store: Store, revisions: readonly string[]): Promise<number> {
   return request((page) => call(store, 'request_history', ...page), revisions);

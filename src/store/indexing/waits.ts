@@ -15,7 +15,10 @@ import { SharedPoll } from './shared-poll.ts';
 const maxWaitMs = 5_000;
 /** How long `untilStored` waits. It is short, so that a backlog does not hold up reads that need not be current. */
 const maxStoringMs = 500;
-/** A pending change that is older than this belongs to a backlog, for which a search without a token does not wait. */
+/**
+ * An unindexed change that is older than this belongs to a backlog. Only a search with a `Change-Token` waits for such
+ * a change.
+ */
 const maxCollectedAgeUs = 10_000_000;
 
 /** Lets requests wait until writes are indexed. All requests of a process share the polling of Redis. */
@@ -102,7 +105,7 @@ export class Waits {
     await this.#projections.until(scope, (oldest) => oldest > head, maxStoringMs, [connection]);
   }
 
-  /** Waits for a moment until the projection shows everything that is committed, unless there is a backlog. */
+  /** Waits for a moment until the search index shows everything that is committed, unless there is a backlog. */
   async #untilWritten(scope: string, connection: AbortSignal): Promise<void> {
     const { redis, names } = this.#store;
     try {
