@@ -10,7 +10,10 @@ export function nameImport([first, ...others]: readonly string[]): string {
   return `Imported ${basename(first)}${others.length > 0 ? ` and ${others.length} more` : ''}`;
 }
 
-/** A token that may only write cannot list change sets, and 1.0.0 has none. */
+/**
+ * The statuses with which the API declines to list change sets (groups of writes that can be undone together). A token
+ * that may only write gets 403. Version 1.0.0 has no change sets, and responds with 404.
+ */
 const withoutChangeSets = [403, 404];
 
 /** Whether an interrupted import has been undone, at least in part. Undefined if the API does not show it. */
@@ -31,8 +34,9 @@ export async function isUndone(
 }
 
 /**
- * Whether the history may have lost all writes of an interrupted import. If the import resumed in the same change set,
- * it would seem to have begun after the loss, and its undo would pass for a complete one.
+ * Whether the history may have lost all writes of an interrupted import. In that case, the import must resume in a new
+ * change set. Under the old ID, the history would show only the later writes, with no sign that any are missing. An
+ * undo would then reverse only those writes, and still report that it had undone the whole import.
  */
 export async function isForgotten(
   api: Api,
@@ -48,7 +52,10 @@ export async function isForgotten(
   return isBeforeGap && !items.some(({ changeSet }) => changeSet === id);
 }
 
-/** Up to 1.0.0, the API ignores `Change-Set`, and has no manifest. */
+/**
+ * Whether the API records change sets. Up to 1.0.0, it silently ignores the `Change-Set` header. Those versions also
+ * lack `/v1/manifest`, so that route serves as the test.
+ */
 export async function hasChangeSets(api: Api, signal: AbortSignal): Promise<boolean> {
   return (await ask(api, '/v1/manifest?limit=1', signal, [403])) !== undefined;
 }

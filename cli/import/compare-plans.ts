@@ -22,8 +22,8 @@ interface Comparison {
 const none = { new: 0, changed: 0, deleted: 0, kept: 0, unchanged: 0, missing: 0, invalid: 0 };
 
 /**
- * Prints what an import with `--replace` would do, and stored plans that the file lacks. Returns the exit code: 0 if the
- * store would be as the file says.
+ * Prints what an import with `--replace` would do, and lists the stored plans that the file lacks. Returns the exit
+ * code, which is 0 if everything in the file could be stored as written.
  */
 export async function printComparisons(
   comparisons: AsyncIterable<Comparison>,
@@ -45,7 +45,7 @@ export async function printComparisons(
   return isWhole ? 0 : 1;
 }
 
-/** Compares the plans of tables. */
+/** Converts the steps of a table's dry run to comparisons, and prints the market metadata that would be sent. */
 export async function* compareSteps(
   steps: AsyncIterable<Step>,
   onPlan?: (plan: Plan) => void,

@@ -10,7 +10,7 @@ import type { PlanChange } from '../../insurance/rules/checks/plan-change.ts';
 import type { Send } from '../../src/client/change-sets/history.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 
-/** Passes the steps of a dry run on, and then prints what they would do to the tax credits of declared markets. */
+/** Yields the steps of a dry run unchanged, and then prints how the import would affect tax credits. */
 export async function* previewCredits(steps: AsyncIterable<Step>, send: Send): AsyncGenerator<Step> {
   const changes: PlanChange[] = [];
   let declaresMarkets = false;
@@ -21,7 +21,8 @@ export async function* previewCredits(steps: AsyncIterable<Step>, send: Send): A
     const change = { before: step.decision.former, after: step.decision.plan };
     if (mayMoveBenchmark(change)) changes.push(change);
   }
-  // The dry run of a whole market says what it would declare instead.
+  // If the import replaces a market's list of the plans that decide its tax credit, the dry run reports that list
+  // instead of the effect on credits.
   if (declaresMarkets || changes.length === 0) return;
   const { lines } = changes.length > maxComparedPlans ? tooManyPlans : await readCreditEffect(send, changes);
   for (const line of lines) console.error(toPrintable(line));

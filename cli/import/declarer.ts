@@ -18,7 +18,10 @@ export class Declarer {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   readonly #bar: ProgressBar;
-  /** The names of the markets whose benchmark plans were withdrawn and not yet declared again, by API path. */
+  /**
+   * The names of the markets whose list of benchmark plans (the plans that decide the tax credit) was cleared and not
+   * yet declared again, by API path.
+   */
   readonly #withdrawn = new Map<string, string>();
   readonly #pending: Declaration[] = [];
   #isSupported = true;
@@ -77,8 +80,8 @@ export class Declarer {
 
   /** Throws unless the import can do without a declaration that was refused. */
   #tolerateOrThrow({ market, body }: Declaration, { status, message }: ResponseError): void {
-    // Ignore a refused withdrawal of sources. A caller who may not write to the market cannot change its plans either,
-    // and gets an error for each plan.
+    // Ignore a refusal to clear `sources`, the record of where the plans come from. A caller who may not write to the
+    // market cannot change its plans either, and gets an error for each plan.
     if (body.sources?.length === 0 && [400, 401, 403].includes(status)) return;
     if (body.sources !== undefined && [413, 422].includes(status)) {
       this.#takesSources = status === 413;

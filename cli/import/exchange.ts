@@ -73,7 +73,10 @@ function toWish(failed: FailedLine) {
   return { failed, plan, revision, ids: listIds(plan), needs: new Map(needs) };
 }
 
-/** Returns the plans whose needed objects are all given up by other plans in the result. */
+/**
+ * Returns the plans that can exchange objects among themselves. A plan qualifies if every object that it needs is given
+ * up by another plan that qualifies.
+ */
 function findExchanges(wishes: readonly Wish[]): readonly Wish[] {
   const byPlan = new Map(wishes.map((wish) => [wish.plan.objectId, wish]));
   const takers = new Map<string, number>();

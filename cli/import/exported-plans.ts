@@ -104,7 +104,7 @@ export class ExportedPlans implements StoredPlans {
       market,
     );
     if (response.ok) return (await response.json()) as Schemas['MarketDeclaration'];
-    // A 400 means that the market's name is invalid, so it has no declaration.
+    // A 400 means that the state, year, or organization is invalid, so nothing can be stored about this market.
     if (response.status === 400 || response.status === 404) return {};
     if (isDenied(response)) return undefined;
     throw await toRefusal(this.#api, toMarketPath(market), response);

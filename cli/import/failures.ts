@@ -62,14 +62,20 @@ export class Failures {
       .flatMap((line) => (line === '' ? [] : [JSON.parse(line) as FailedLine]));
   }
 
-  /** Returns the lines that may be resent one by one, which excludes a table's plans with several failed variants. */
+  /**
+   * Returns the failed lines that may be resent one by one. A table changes a plan's variants (its versions with
+   * different cost sharing) together. So if several variants of one plan have failed, they are left out.
+   */
   listSeparate(failed: readonly FailedLine[]): readonly FailedLine[] {
     if (!this.#isTable) return failed;
     const plans = groupBy(failed, ({ text }) => text && listVariantIds(readId(text)).join());
     return [...plans.values()].filter(({ length }) => length === 1).flat();
   }
 
-  /** Returns the IDs of the plans of a table that have failed, also before an interruption. */
+  /**
+   * Returns the IDs of a table's failed plans, including those that failed before an interruption. Returns `unknown` if
+   * fewer than `failed` IDs can be read from the file.
+   */
   listPlans(failed: number): string[] | 'unknown' {
     const objectIds = this.read().flatMap(({ text }) => (text === undefined ? [] : readId(text)));
     return objectIds.length < failed ? 'unknown' : objectIds;

@@ -15,7 +15,10 @@ const maxFindingsOfPlan = findMaxPrinted(5);
 /** The number of characters to buffer before writing to the file. */
 const maxUnwritten = 500_000;
 
-/** Lists the findings of the checks by plan: some on the screen, the illegal ones first, and all in a file if they don't fit. */
+/**
+ * Reports illegal and unusual values by plan. The screen shows a limited number of plans, those with illegal values
+ * first. If any finding is left off the screen, all findings are written to a file.
+ */
 export class FindingList {
   #path: string;
   /** The lines of the plans to show, by their worst finding. */

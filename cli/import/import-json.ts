@@ -65,7 +65,8 @@ async function send(paths: readonly string[], options: ImportOptions): Promise<n
 
 /**
  * Returns the file's market declarations, and whether all its plans are already stored. This takes a separate pass,
- * because a resumed import skips the beginning of the file.
+ * because a resumed import skips the beginning of the file. A declaration lists the plans on which the tax credits of
+ * one state and year are based.
  */
 async function readMarkets(
   path: string | undefined,
@@ -79,7 +80,10 @@ async function readMarkets(
   return { declarations, isStored };
 }
 
-/** Returns the declarations of `--whole-market`. Throws an ExplainedError if a plan of the file could be missing from them. */
+/**
+ * Returns the declarations for `--whole-market`, with which the user says that the file has all plans of its states and
+ * years. Throws an ExplainedError if they could be incomplete, as when a line is unreadable.
+ */
 export async function readWholeMarkets(
   path: string | undefined,
   signal: AbortSignal,

@@ -69,9 +69,10 @@ export async function importTables(
       const compared = compareSteps(previewCredits(accepted, toSend(api, signal)), options.onUnwritten);
       code = await unlessAborted(signal, printComparisons(compared, stored));
     } else {
-      // An import resumes only if `conversion` is unchanged. 1.1.0 counted a table's plans in another order, so `order`
-      // invalidates its saved positions. With `rules` (--replace), that is not needed, because a plan that differs from
-      // the store is never skipped.
+      // An interrupted import resumes only if `conversion` is unchanged. Version 1.1.0 numbered a table's plans in
+      // another order, so its saved positions would skip the wrong plans. Adding `order` makes such an import start
+      // over. With `rules` (--replace), an old position is harmless, because a plan that differs from the store is
+      // never skipped.
       const order = isTable ? 'variants last' : undefined;
       const conversion = JSON.stringify([
         org,
@@ -135,13 +136,13 @@ async function readRules({
   try {
     return { ...rules, subject: await findSubject(api, signal) };
   } catch (error) {
-    // --overwrite also works with a token that the command cannot read.
+    // The user's identity could not be determined. --overwrite does not need to know who made an edit, so it goes on.
     if (overwrite) return { ...rules, subject: undefined };
     throw error;
   }
 }
 
-/** With --out, a token is needed only for its organization. */
+/** Rethrows an error with a hint to use --org. With --out, the token serves only to find the organization. */
 function suggestOrg(cause: unknown): never {
   throw new ExplainedError(`${toReason(cause)} Or name the plans' organization with --org.`, { cause });
 }

@@ -18,7 +18,7 @@ export interface Position {
   readonly outcomes: Readonly<Record<string, number>>;
   /** The newest revision among the completed lines, which shows whether the store still has them. */
   readonly newest?: SavedWrite | undefined;
-  /** The ID of the import's change set. Positions of version 1.0.0 and earlier have none. */
+  /** The ID under which the history groups the import's writes for an undo. Versions up to 1.0.0 did not save it. */
   readonly changeSet?: string;
 }
 
@@ -59,7 +59,7 @@ export function openJournal(
   };
 }
 
-/** Returns `newest` for the position after this answer. */
+/** Returns the newer of two writes: the newest one so far, and the one that `answer` reports. */
 export function findNewest({ newest }: Position, answer: Answer): Position['newest'] {
   const { objectId } = answer;
   const revision = readRevision(answer) ?? 0;
@@ -67,8 +67,8 @@ export function findNewest({ newest }: Position, answer: Answer): Position['newe
 }
 
 /**
- * Returns where to resume: at the beginning, unless the store shows that it has lost none of the completed lines.
- * Positions of version 1.0.0 and earlier have no `newest`, and may lie beyond lines that were never stored.
+ * Returns `position` if the store still has the writes up to it, and otherwise the beginning. Versions up to 1.0.0
+ * saved no `newest`, and could save a position beyond lines that were never stored. Their imports always start over.
  */
 export async function confirmPosition(position: Position, api: Api, signal: AbortSignal): Promise<Position> {
   const { newest, outcomes } = position;

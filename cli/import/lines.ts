@@ -24,7 +24,8 @@ export async function* toLines(
   for await (const decision of decisions) {
     const { kind, objectId, plan, revision } = decision;
     end++;
-    // Positions can shift between runs, so whatever is known to differ from the store is never skipped.
+    // A resumed import skips the first `offset` decisions. But a plan's position can shift between runs, so a plan that
+    // is known to differ from the store is always written.
     const isDue = end > 0 || (revision !== undefined && isWritten(decision));
     const apart = isDue && isWritten(decision) ? await writeApart?.(decision) : undefined;
     if (apart !== undefined) {

@@ -22,7 +22,10 @@ export interface Reading {
 export interface ImportOptions extends Reading {
   readonly instance: Instance;
   readonly api: Api;
-  /** The change set of the command, which may import several sets of files. An import that resumes restores its ID. */
+  /**
+   * The ID that groups all writes of the command for an undo, even across several sets of files. A resumed import
+   * replaces it with the ID of the interrupted run.
+   */
   readonly change: { id: string };
   /** Tracks how many of the stored plans are searchable. Without it, the import does not check. */
   readonly search?: SearchProgress | undefined;

@@ -1,6 +1,7 @@
 /**
- * Checks the plans that pass through `import` or `publish`, each once with all its variants. Files usually have the
- * variants one after another. If they don't, those that wait for the others are kept compressed, up to a limit.
+ * Checks the plans of `import` and `publish` for illegal and unusual values. A plan's variants are its versions with
+ * different cost sharing, each stored under its own ID. They are checked together, and usually follow each other in a
+ * file. If they don't, the variants read so far are kept compressed, up to a memory limit, until the rest arrive.
  */
 
 import { JsonDoubts } from '../../insurance/plan-files/json/doubts.ts';
@@ -38,12 +39,12 @@ export class PlanChecks {
   readonly #limits: typeof usualLimits;
   /** By `toPlanKey`, the oldest first. */
   readonly #waiting = new Map<string, Waiting>();
-  /** The plan of the latest variant, which is the only one that is not compressed. */
+  /** The plan to which a variant was added last. The variants of all other waiting plans are compressed. */
   #latest: Waiting | undefined;
   #waitingBytes = 0;
   readonly #deleted = new Set<string>();
   readonly #refused = new Set<string>();
-  /** The number of plans that may have further variants, with which they were not compared. */
+  /** The number of plans that were checked although some of their variants may have been missing. */
   #uncompared = 0;
 
   /** @param input the file next to which all findings are listed if the screen cannot show them; undefined if there is none */

@@ -8,7 +8,10 @@ const allPlans: Selection = {};
 /** Even a filtered export scans all plans, so after this many it is faster to export everything once. */
 const maxPartialExports = 3;
 
-/** Downloads the plans of an API by state and year, each at most once. It leaves out those created after its first use. */
+/**
+ * Downloads stored plans by state and year, each at most once. The first call lists the IDs of all plans, and plans
+ * that are created after that are left out.
+ */
 export class PlanDownloads {
   readonly #api: Api;
   readonly #signal: AbortSignal;

@@ -1,6 +1,7 @@
 /**
- * Writes plans as JSON, with the rates that variants share converted once. Rates have numbers as keys, for which
- * `JSON.stringify` leaves its fast path, for the whole plan.
+ * Serializes plans faster than a plain `JSON.stringify`. Rate tables have numeric keys, which make that function take
+ * its slow path for the whole plan. So rates are serialized separately. Their text is cached, because the versions of a
+ * plan with different cost sharing have the same rates.
  */
 import { canonical } from '../../src/lib/json/canonical.ts';
 import type { Plan, Premium } from '../../src/plan/types.ts';

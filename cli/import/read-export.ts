@@ -23,7 +23,7 @@ interface ExportOptions {
   readonly hasRevisions?: boolean;
   /** The plans that are needed. */
   readonly selection?: Selection;
-  /** Whether `plan` may lack its benefits, which are most of the time that parsing takes. `line` has them anyway. */
+  /** Whether `plan` may lack its benefits, which take most of the parsing time. `line` always includes them. */
   readonly skipsBenefits?: boolean;
 }
 
@@ -82,7 +82,8 @@ function parseWithoutBenefits(line: Buffer): Schemas['ExportLine'] {
   try {
     return JSON.parse(line.toString('utf8', 0, from) + line.toString('utf8', to));
   } catch {
-    // The cut broke the JSON: in an extended contract, a nested object has `benefits` or `creationDate`, too.
+    // Removing that text left invalid JSON, so parse the whole line. This happens if the plan schema was extended, and
+    // a nested object also has `benefits` or `creationDate`.
     return parse(line);
   }
 }

@@ -8,7 +8,8 @@ export async function readManifest(api: Api, signal: AbortSignal): Promise<Set<s
       for (const { objectId } of items) objectIds.add(objectId);
     return objectIds;
   } catch {
-    // The caller then exports all plans, which outlasts a short outage, and reports any other fault.
+    // Ignore the error. Without the IDs, the caller exports all plans. That export retries during a short outage, and
+    // reports any other error.
     signal.throwIfAborted();
     return undefined;
   }

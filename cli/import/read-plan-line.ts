@@ -1,4 +1,5 @@
-// The command's only import from the server: a dry run and `publish` must refuse exactly the lines that the API refuses.
+// This is the only server module that the command loads. A dry run and `publish` need it to refuse exactly the lines
+// that the API refuses.
 import { readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { explain } from './failures.ts';

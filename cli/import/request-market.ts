@@ -1,6 +1,9 @@
 import { type MarketName, toMarketPath } from '../../insurance/plan-files/declarations.ts';
 
-/** Requests a market's declaration with its `optionalPlans`, or without them from an API that refuses the parameter. */
+/**
+ * Requests the stored metadata of a market (one state and year), including `optionalPlans`. An older API refuses that
+ * parameter with 400, so the request is then repeated without it.
+ */
 export async function requestMarket(
   request: (path: string) => Promise<Response>,
   market: MarketName,

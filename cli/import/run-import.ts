@@ -34,7 +34,7 @@ export async function runImport(
   if (search.token === undefined || search.stored === 0) return code;
   const bar = new ProgressBar();
   try {
-    // Quotes read plans that are not indexed yet from the store.
+    // Quotes need not wait for the search index, because they read plans that are not indexed yet from the store.
     if (await givesQuotes(options)) bar.say('Quotes now include the stored plans.');
     if (until === 'search') return (await search.wait(bar)) ? code : 1;
     await search.report(bar);

@@ -35,7 +35,8 @@ export async function isCurrentOrAncestor(
     const response = await ask(api, `${toPlanPath(objectId)}/revisions?ancestorsOf=${reached}`, signal);
     const page = (await response?.json()) as components['schemas']['RevisionPage'] | undefined;
     if (page?.items[0]?.revision !== reached) return false;
-    // Follow only `base`, not `copyOf`: if `recover` has restored this write, the import's others may still be lost.
+    // Follow only `base`, the link to the previous revision. `copyOf` links to a lost write that the `recover` command
+    // has restored, which does not prove that the import's other writes are still stored.
     for (const item of page.items)
       if (item.revision === reached && item.revision > revision) reached = item.base;
   }

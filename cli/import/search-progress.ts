@@ -25,7 +25,7 @@ export class SearchProgress {
   #pending: StoredPlan[] = [];
   /** Includes the plans that were stored before an interruption. */
   stored = 0;
-  /** The `Change-Token` that covers the import, once it is complete. */
+  /** Set once the import is complete. A search that sends this `Change-Token` waits for the import's writes. */
   token: string | undefined;
 
   constructor(api: Api, signal: AbortSignal) {
@@ -54,7 +54,7 @@ export class SearchProgress {
   async follow(ended: AbortSignal): Promise<void> {
     await delay(followEveryMs, ended);
     while (!ended.aborted) {
-      // The import itself retries and reports what is wrong with the API.
+      // Ignore errors here. The import's own requests retry, and report what is wrong with the API.
       await this.#update().catch(() => {});
       await delay(followEveryMs, ended);
     }
@@ -112,7 +112,7 @@ export class SearchProgress {
     let [done, end] = [0, pending.length];
     while (done < end) {
       const middle = Math.floor((done + end) / 2);
-      // `middle` is below the length.
+      // The cast is safe, because `middle` is less than the array's length.
       if (await this.#isSearchable(pending[middle] as StoredPlan)) done = middle + 1;
       else end = middle;
     }
@@ -123,7 +123,7 @@ export class SearchProgress {
 
   async #isSearchable({ objectId, revision }: StoredPlan): Promise<boolean> {
     const response = await get(this.#api, `${toPlanPath(objectId)}/indexing`, this.#signal, [404]);
-    // The plan was deleted.
+    // A 404 means that the plan was deleted, so there is nothing to wait for.
     if (!response.ok) return true;
     const { searchable, state } = (await response.json()) as components['schemas']['Indexing'];
     return state !== 'pending' || searchable >= revision;

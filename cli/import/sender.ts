@@ -38,7 +38,7 @@ export interface Target {
   readonly isStrict?: boolean;
   /** Whether answers have `removedCustom`. Up to 1.4.0, the API ignores that. */
   readonly countsRemovedCustom?: boolean;
-  /** The headers that name the change set. */
+  /** The headers that group the import's writes, so that they can be undone together. */
   readonly change?: Readonly<Record<string, string>>;
 }
 
@@ -48,7 +48,9 @@ export type SessionEnd =
   | { readonly kind: 'ended'; readonly status: number; readonly detail: string }
   | { readonly kind: 'broken'; readonly detail: string };
 
-/** After a result with one of these statuses, its line and all later ones must be resent, whatever their results. */
+/**
+ * If a line is answered with one of these statuses, it must be resent. So must all later lines, even successful ones.
+ */
 export const resendStatuses: readonly number[] = [401, 408, 503];
 
 /** Far longer than the API accepts. Longer lines are neither kept in memory nor sent. */
@@ -91,7 +93,7 @@ export class Sender {
   readonly #pending: ImportLine[] = [];
   /** Number of lines that were answered. */
   answered = 0;
-  /** The `Change-Token` that covers all writes, once the API has returned it. */
+  /** The `Change-Token` with which a search can wait for all of these writes. Undefined until the API returns one. */
   token: string | undefined;
   /** Whether any part of a response has arrived in the current session. */
   hasResponse = false;
@@ -140,7 +142,10 @@ export class Sender {
     }
   }
 
-  /** Keeps the newest token: a later session may find all plans unchanged. */
+  /**
+   * Stores a change token only if it is newer than the current one. A later session that finds all plans unchanged must
+   * not replace the token of earlier writes.
+   */
   keepToken(token: string | undefined): void {
     if (Number(token ?? 0) > Number(this.token ?? 0)) this.token = token;
   }

@@ -28,9 +28,10 @@ const refusals = [403, 404, 409, 412, 422];
 const tooLarge = 'is too large for a transaction, so its variants are written one by one.';
 
 /**
- * Uses transactions for the writes that the independent lines of `/v1/imports` cannot do: variants of a plan that must
- * change together, and plans that enter or leave a declared market, whose list of benchmark plans must change with
- * them.
+ * Uses transactions where the independent lines of `/v1/imports` are not enough. There are two cases. First, a plan's
+ * variants (its versions with different cost sharing) must change together. Second, a market (one state and year) may
+ * have declared its benchmark plans, on which tax credits are based. That list must change together with a plan that
+ * enters or leaves it.
  */
 export class TableWriter {
   readonly #send: Send;
@@ -51,7 +52,10 @@ export class TableWriter {
     this.#terms = isDryRun ? { isDryRun } : {};
   }
 
-  /** Records that the import has withdrawn a declaration, and will declare the market's plans itself. */
+  /**
+   * Records that the import has cleared a market's list of benchmark plans. The import sends a new list at its end, so
+   * no transaction has to update it.
+   */
   noteWithdrawal({ market, body }: Declaration): void {
     if (body.benchmarkPlans !== undefined) this.#mayBeDeclared.set(toMarketPath(market), false);
   }
@@ -122,12 +126,12 @@ export class TableWriter {
     return answers;
   }
 
-  /** Throws unless lines can take the place of a transaction that has failed. */
+  /** Handles a failed transaction. Returns if its plans can be sent as ordinary import lines, and otherwise throws. */
   #tolerateOrThrow([plan]: readonly Variants[], error: unknown): undefined {
     if (!(error instanceof ResponseError)) throw error;
     // A token that may only read cannot try out a transaction. That says nothing about the import itself.
     if (error.status === 403 && this.#terms.isDryRun) return;
-    // A dry run must also work while the store is full.
+    // A dry run tolerates any status, because it must also work while the store is full.
     if (!refusals.includes(error.status) && !this.#terms.isDryRun)
       throw new ExplainedError(`The import cannot continue at ${plan?.label}: ${error.message}`);
     if (refusals.includes(error.status) && plan?.decisions.length !== 1)

@@ -77,7 +77,7 @@ async function openTransfer(
   const begin = wasUndone === false ? await confirmPosition(saved, api, signal) : beginning;
   const save = (at: Position) => journal?.save({ ...at, changeSet: change.id });
   try {
-    // Save the change set's ID now, in case the process is killed right after its first write.
+    // Save the ID that groups the import's writes now, in case the process is killed right after its first write.
     save(begin);
   } catch {
     // Ignore the error, so that a short import works without a writable folder.
@@ -183,7 +183,7 @@ async function openTransfer(
   };
 }
 
-/** Sends all plans, then the declarations, and says what failed. Returns the exit code. */
+/** Sends all plans, and then the metadata of their markets. Prints what failed, and returns the exit code. */
 export async function transfer(
   paths: readonly string[],
   options: ImportOptions,

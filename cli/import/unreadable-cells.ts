@@ -6,7 +6,10 @@ import { findMaxPrinted } from './max-printed.ts';
 
 const maxShown = findMaxPrinted(10);
 
-/** Lists the cells that could not be used: all in a file, which is created for the first one, and some on the screen. */
+/**
+ * Reports the cells that could not be used. All go to a file, and a few to the screen. The file is created only if
+ * there is such a cell.
+ */
 export class UnreadableCells {
   readonly path: string;
   count = 0;
@@ -32,7 +35,7 @@ export class UnreadableCells {
     appendFileSync(this.path, `${JSON.stringify(cell)}\n`);
   }
 
-  /** Describes some cells, those first that the last import has not listed. */
+  /** Returns the messages for the screen. Cells that the previous import did not report come first. */
   describe(): readonly string[] {
     if (this.count === 0) return [];
     const shown = [...this.#new, ...this.#old].slice(0, maxShown).map(describe);

@@ -1,5 +1,6 @@
 /**
- * Clears a market's declared `sources` when a JSON file changes it, so that quotes do not credit CMS for those plans.
+ * A market (one state and year) has `sources`, which say who published its plans, such as the federal agency CMS. This
+ * module clears them when a JSON file changes the market, so that quotes do not attribute the changed plans to CMS.
  */
 
 import { stateOfPlan } from '../../insurance/plan-files/cms/values.ts';

@@ -24,8 +24,9 @@ const toPercent = (share: number): string => `${(100 * share).toFixed(1)}%`;
 
 export class ActuarialValues {
   /**
-   * The distances between modeled and filed values, by the plan's ID without its variant suffix. Variants with the same
-   * design have the same distance, which counts once.
+   * The distances between modeled and filed values, by plan. A plan's variants are its versions with different cost
+   * sharing, each stored under its own ID. They share one set here, so variants with the same design, and thus the same
+   * distance, count once.
    */
   readonly #distances = new Map<string, Set<number>>();
   /** For each plan, the variant that is furthest off. */

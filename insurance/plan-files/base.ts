@@ -34,7 +34,7 @@ const toChangedBy = (editor = 'someone else'): Note => ({
   remedy: 'overwrite',
 });
 
-/** Returns the plan as the last import of CMS files left it. */
+/** Returns the plan as the last import of CMS files left it. CMS is the federal agency that publishes plan data. */
 async function findImportedBase(
   newest: NewestPlan,
   revisions: Revisions,

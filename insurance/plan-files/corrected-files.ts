@@ -1,4 +1,7 @@
-/** CMS files with a whole market are authoritative: a plan that they no longer list has been withdrawn. */
+/**
+ * Handles new files from CMS, the federal agency that publishes plan data, for a market (one state and year) that is
+ * already stored. Files with a whole market are authoritative: a plan that they no longer list has been withdrawn.
+ */
 import { toObjectId } from '../../src/plan/id.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
@@ -26,7 +29,7 @@ export class CorrectedFiles {
    * How markets would get worse if the files were treated as complete. Empty if `removesMissing` accepts such losses.
    */
   readonly #doubts: string[] = [];
-  /** The renewals and ZIP codes, which are read before the lists of plans. */
+  /** Which plans succeed last year's, and the counties of ZIP codes. Both are read before the lists of plans. */
   readonly #facts: MarketFact[] = [];
   #landscapes: Origin['landscapes'] = [];
 
@@ -147,6 +150,6 @@ function isSilver(plan: Plan): boolean {
   return countsTowardBenchmark(kind) && !kind.isDental;
 }
 
-/** A copy keeps the attributes of a CMS plan, but has another ID. */
+/** Whether a plan is an organization's own copy of a CMS plan. A copy keeps the attributes, but has another ID. */
 const isCopy = ({ _org, objectId, planYear, attributes }: Plan): boolean =>
   objectId !== toObjectId(_org, attributes?.['hiosPlanId'] ?? '', planYear ?? '');

@@ -22,7 +22,7 @@ const clean = { marks: ['clean'] } as const;
 
 /** Returns the IDs that a plan may have had before a spreadsheet removed leading zeros. */
 function listWithZeros({ id, whole, isEdit }: StatedPlan): readonly string[] {
-  // A catalog's key may be joined from several cells.
+  // In a table with one row per plan, the key may be several cells joined by `_`. Each of them may have lost zeros.
   const parts = isEdit ? id.split('_') : [id];
   const numeric = [...parts.keys()].filter((at) => /^[1-9]\d*$/.test(parts[at] ?? ''));
   if (whole !== undefined) return [];
@@ -59,7 +59,8 @@ export async function decideNew(
 ): Promise<Decision> {
   const { objectId } = stated;
   const { plan, cells } = mergeStated(stated, undefined, rules);
-  // The API compares bytes, but an export may word prices differently, and earlier versions stored rates differently.
+  // The API detects an unchanged plan only if its bytes are equal. But an export may word prices differently, and
+  // earlier versions stored rates differently. So such plans are compared here.
   const mayLookDifferent = stated.isEdit || stated.revision !== undefined || plan?.premiums !== undefined;
   const found =
     (compares || mayLookDifferent) && (await stored?.isReadable()) && (await stored?.find(objectId, plan));
@@ -190,7 +191,8 @@ function update(
   const { plan: mine, cells, missing, notes: remarks = [] } = mergeStated(stated, base.plan, rules);
   if (mine === undefined) return toKept(newest.plan, cells, unreadable);
   const faults = cells.filter(({ isIgnored }) => isIgnored !== true);
-  // CMS may never correct an unreadable cell, so it must not block the plan's other corrections.
+  // Users cannot expect the government to fix an unreadable cell in its files. So if the files have a whole market,
+  // such a cell does not by itself block the plan's other changes.
   const isHarmless = rules.isWhole && !faults.some(({ isImplausible }) => isImplausible);
   if (faults.length > 0 && (!isHarmless || losesValues(base.plan, mine)))
     return toKept(newest.plan, cells, unreadable);
@@ -231,8 +233,8 @@ const losesValues = ({ premiums: _from, ...from }: Plan, { premiums: _to, ...to 
  * files.
  */
 function keepEdits(stated: StatedPlan, base: Base, mine: Plan, newest: Plan, rules: Rules) {
-  // Wording is ignored here, because a price that the same table has changed and changed back keeps the table's
-  // wording.
+  // If the later edits are the user's own, the merge ignores how prices are worded. A price that a table has changed
+  // and then changed back keeps the table's wording, and would otherwise look edited.
   const merge = base.since.isRevertible ? mergeIgnoringWording : mergePlans;
   const { plan, conflicts } = merge(base.plan, mine, newest);
   const said = mergeStated(stated, plan, { ...rules, isConfirmed: true }).plan;
@@ -241,8 +243,9 @@ function keepEdits(stated: StatedPlan, base: Base, mine: Plan, newest: Plan, rul
   );
   const staying = conflicts.map(({ path, theirs, mine: file }) => ({ path, from: theirs, to: file }));
   const describe = (changes: readonly Change[]) => describeRevisions(newest, [changes]).flat();
-  // Also reports values that were imported and then changed back in the same file, which would otherwise be kept
-  // silently.
+  // `others` has values that differ from the file without a conflict. For example, a user imports a change, restores
+  // the exported value in the file, and imports it again. The merge sees no change, so the stored value stays. Such
+  // values are reported, too.
   return rules.overwrites && !base.since.isRevertible
     ? { plan, conflicts, lines: describe(staying), newer: describe(others) }
     : { plan, conflicts, lines: describe([...staying, ...others]), newer: [] };

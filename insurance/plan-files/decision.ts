@@ -30,7 +30,7 @@ export interface StoredPlans {
   listCmsPlans(state: string, planYear: number): Promise<readonly string[]>;
   /** Returns the ids of all the organization's plans of a state, by default in any year. */
   listPlans(state: string, planYear?: number): Promise<readonly string[]>;
-  /** Returns what is declared about a market; undefined if the caller may not read that. */
+  /** Returns the stored metadata of a market (one state and year); undefined if the caller may not read it. */
   readDeclaration(market: MarketName): Promise<MarketDeclaration | undefined>;
   /** Lists the organization's plans of some states and years. Absent where that would take too long. */
   list?(selection: Selection): AsyncIterable<StoredPlan>;
@@ -57,16 +57,19 @@ export interface Decision {
   readonly isIdentical?: true;
   /** The stored plan, if it differs. */
   readonly former?: Plan;
-  /** What would be written if another variant did not hold the plan back. */
+  /**
+   * The plan that would have been written, had one of its other variants not been blocked. A plan's variants are its
+   * versions with different cost sharing, each stored under its own ID.
+   */
   readonly held?: Plan | undefined;
-  /** The version that the file is based on, if the file and a later edit have changed the same value of it. */
+  /** Set on a conflict, in which the file and a later edit changed the same value. It is the version before both. */
   readonly contested?: Plan;
   /** Cells that cannot be used. */
   readonly cells: readonly UnreadableCell[];
   readonly notes: readonly Note[];
   /** Side effects on the plan, such as getting another variant's rates. Unlike `notes`, these are not problems. */
   readonly remarks?: readonly string[];
-  /** What a catalog's row may do to the stored plan by mistake. The import sums these up at its end. */
+  /** Possibly unintended effects of a table's row on the stored plan. The import summarizes them at its end. */
   readonly warnings?: readonly RowWarning[];
   /** Stored values that were edited after the export. They stay, because the file still has the exported values. */
   readonly newer?: readonly ChangeLine[];

@@ -1,4 +1,8 @@
-/** What an import declares about markets: the bodies of `PATCH /v1/markets/{state}/{planYear}`. */
+/**
+ * Builds the bodies of `PATCH /v1/markets/{state}/{planYear}`, called declarations. A market is an organization's plans
+ * in one state and year. Its declaration holds metadata, above all the list of "benchmark plans," which must all be
+ * stored before a tax credit can be calculated. Sending that list declares the market complete.
+ */
 
 import { count } from '../../src/lib/count.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
@@ -20,11 +24,16 @@ export interface Declaration {
   readonly market: MarketName;
   /** Has only one of the market's lists, so that each request stays small. */
   readonly body: MarketDeclaration;
-  /** What to declare instead if the write of one of these plans is refused; without IDs, of any plan. */
+  /**
+   * A fallback body, which is sent if the API refuses one of `objectIds`. Without `objectIds`, any refused plan counts.
+   */
   readonly ifRefused?: { readonly objectIds?: ReadonlySet<string>; readonly body: MarketDeclaration };
 }
 
-/** Returns what to declare once it is known which plans were refused; `unknown` if some were, but not which. */
+/**
+ * Chooses between a declaration's body and its fallback. `refused` has the IDs of the plans that the API refused, or is
+ * `unknown` if there are such plans but their IDs are not known.
+ */
 export function settle(
   { market, body, ifRefused }: Declaration,
   refused: readonly string[] | 'unknown',
@@ -42,7 +51,10 @@ export const toMarketPath = ({ org, state, planYear }: MarketName): string =>
 /** Clears a market's benchmark plans, so that no tax credit is calculated from a half-finished import. */
 export const toWithdrawal = (market: MarketName): Declaration => ({ market, body: { benchmarkPlans: [] } });
 
-/** Clears the publisher, the date and the result of the landscape check, which are outdated once plans change. */
+/**
+ * Clears the publisher, the date, and the result of the check against the government's published prices. They are
+ * outdated once plans change.
+ */
 export const toSourceWithdrawal = (market: MarketName): Declaration => ({ market, body: { sources: [] } });
 
 /** Returns the markets whose quotes may show these plans. A plan without a state is quoted in its counties. */
@@ -130,7 +142,7 @@ export class Declarations {
     for (const { objectId, benchmark: kind, counties = [] } of fact.plans) {
       if (kind === undefined) continue;
       market.benchmarkPlans.set(objectId, { kind, counties });
-      // Files without silver plans say nothing about the benchmark.
+      // Tax credits are based on silver plans, so files without any cannot make a market complete.
       if (this.#scope === 'listed' && kind === 'silver') market.isWhole = true;
     }
   }
@@ -141,7 +153,8 @@ export class Declarations {
     const market = this.#open(name);
     const kind = findKind(plan);
     if (!countsTowardBenchmark(kind)) return;
-    // An entry from a CMS listing wins: it has the service area, so quotes can tell where the plan lacks rates.
+    // Keeps an entry that `addFact` made from the federal files. That entry has all counties that the plan serves, not
+    // only those with rates, so quotes can tell where rates are missing.
     if (!market.benchmarkPlans.has(plan.objectId))
       market.benchmarkPlans.set(plan.objectId, {
         kind: kind.isDental ? 'dental' : 'silver',
@@ -158,7 +171,8 @@ export class Declarations {
   }
 
   /**
-   * Whether the import has ZIP codes but no market. They are stored by plan year, which their own file does not have.
+   * Whether the import has ZIP codes but no market to store them in. ZIP codes are stored by state and plan year, and
+   * the file of ZIP codes names no year.
    */
   get lacksYears(): boolean {
     return this.#zipCodes.size > 0 && this.#markets.size === 0;
@@ -214,7 +228,10 @@ function groupPlans(plans: ReadonlyMap<string, BenchmarkPlan>): Part<'benchmarkP
   );
 }
 
-/** Merges equal renewals. The crosswalk file has a row for each county, or for each ZIP code of a partial county. */
+/**
+ * Merges equal renewals. A renewal says which plan succeeds one of last year's. The federal crosswalk file repeats it
+ * for each county, or for each ZIP code of a partial county.
+ */
 function groupRenewals(renewals: readonly Renewal[]): Part<'crosswalk'> {
   const groups = groupBy(renewals, ({ from, to, ageOffTo, reason, county, zipCode }) =>
     JSON.stringify([from, to, ageOffTo, reason, zipCode === undefined ? '' : county]),

@@ -21,8 +21,9 @@ export interface MarketWrites {
 }
 
 /**
- * Whether an import of a table or JSON must clear the declared sources of a market that it changes. A market that was
- * checked against CMS's landscape file keeps that result, because its quotes point out later edits themselves.
+ * Whether an import of a table or JSON must clear a market's `sources`, which say where its plans come from. Sources
+ * that were checked against the landscape file (the government's list of prices) can stay, because quotes then detect
+ * and point out later edits.
  *
  * @param sources undefined if the caller may not read them
  */
@@ -50,7 +51,10 @@ export async function declareAll(
   }
 }
 
-/** Returns what to send about markets to apply files, and to undo that. Leaves out what is declared already. */
+/**
+ * Returns the market requests that the import needs (`apply`), and those that would reverse it (`undo`). Leaves out
+ * declarations that would change nothing.
+ */
 export async function compareMarkets(
   store: Pick<StoredPlans, 'readDeclaration'>,
   withdrawals: readonly Declaration[],

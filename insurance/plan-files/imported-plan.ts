@@ -1,4 +1,7 @@
-/** Uses a plan's history to separate people's edits from imported CMS values. */
+/**
+ * Uses a plan's history to separate people's edits from imported CMS values. CMS is the federal agency that publishes
+ * plan data.
+ */
 import { mergePlans } from '../../src/plan/document/merge.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import {
@@ -99,8 +102,8 @@ async function replayImports(
     if (at < firstEdit) continue;
     if (isClean(each)) plan = await read(at);
     else if (isImport(each)) {
-      // The undo of an import also restores the edits that the import overwrote, so the replayed versions are used
-      // here.
+      // The stored revisions around an undone import may contain manual edits, which the undo restores. To keep those
+      // out of the result, an undo is replayed from the reconstructed versions, which have no edits.
       const undone = isLinkedUndo(each) ? findUndone(history, each) : -1;
       const [before, after] =
         undone > 0

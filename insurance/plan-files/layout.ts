@@ -37,7 +37,10 @@ export interface ReadOptions {
   readonly states?: ReadonlySet<string> | undefined;
   /** Whether each row of a simple table must name its plan. */
   readonly needsPlan?: boolean | undefined;
-  /** Whether there are stored plans that a landscape file by itself could check. */
+  /**
+   * Whether stored plans are available. An import of only a landscape file checks those plans against it. The landscape
+   * file is the government's list of plans and prices by county.
+   */
   readonly hasStore?: boolean | undefined;
   /** Lists stored plans, for CMS rates that come without their plans. Undefined if stored plans may not change. */
   readonly listStored?:
@@ -74,7 +77,9 @@ export interface Origin {
   readonly kind: 'origin';
   readonly dates: ImportDates;
   readonly landscapes: readonly Landscape[];
-  /** If there are only landscape files: what to say if no stored plans can be checked against them. */
+  /**
+   * Set if the import has only landscape files. It is the error to show if no stored plan can be checked against them.
+   */
   readonly refusal: string | undefined;
 }
 
@@ -97,7 +102,8 @@ export interface Listing {
 export interface ListedPlan {
   readonly objectId: string;
   /**
-   * The plan's role in the benchmark for tax credits, or its possible role if a cell is unreadable. Undefined for none.
+   * How the plan enters the calculation of tax credits; undefined if it does not. If an unreadable cell leaves that
+   * open, the plan is assumed to count.
    */
   readonly benchmark: 'silver' | 'dental' | undefined;
   /** The counties of its service area. Undefined for the whole state, and if they are not known. */
@@ -121,7 +127,7 @@ export interface Renewals {
 }
 
 export interface Renewal {
-  /** Last year's HIOS plan ID, without a variant. */
+  /** Last year's federal (HIOS) plan ID, without a suffix such as `-01`. */
   readonly from: string;
   /** Undefined if the plan ends. */
   readonly to: string | undefined;

@@ -14,7 +14,8 @@ import { simpleTables } from './table/layout.ts';
 import { explainUnreadLayout } from './unread-layouts.ts';
 
 /**
- * A table gets the first layout that matches. Simple tables come first, because their extra columns may have any name.
+ * A table gets the first layout that matches. Simple tables (Planbase's own format) are tried first, because their
+ * extra columns may have any name, including one from the federal CMS files.
  */
 const layouts: readonly Layout[] = [simpleTables, cmsFiles];
 
@@ -23,7 +24,10 @@ const hasNoHeader = `has no header with the columns ${requiredColumns.join(', ')
 export interface PlanFiles {
   /** The `Change-Reason` to send with their plans. */
   readonly reason: string | undefined;
-  /** How each sheet of a catalog is read. `read` refuses unless all are confirmed. Absent for other layouts. */
+  /**
+   * How each sheet of a catalog is read. `read` refuses unless all are confirmed. Absent for other layouts. A catalog
+   * is a table with one row per plan.
+   */
   readonly columns?: readonly CatalogReview[];
   /** Reads the files, each time from the beginning. */
   read(options: ReadOptions): AsyncIterable<Item>;

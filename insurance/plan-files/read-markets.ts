@@ -4,7 +4,10 @@ import { type DeclaredPlans, listBenchmarkGroups } from '../rules/rating/declara
 import type { MarketName } from './declarations.ts';
 
 export interface MarketReader {
-  /** Reads a market's declaration, including its `optionalPlans`. */
+  /**
+   * Reads a market's declaration, including its `optionalPlans`. A market's declaration is its stored metadata, such as
+   * the list of plans on which tax credits are based.
+   */
   readDeclaration(market: MarketName): Promise<DeclaredPlans | undefined>;
   /** Leaves out the plans that do not exist. */
   readPlans(objectIds: readonly string[]): Promise<readonly Plan[]>;

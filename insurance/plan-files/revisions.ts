@@ -21,7 +21,8 @@ export interface NewestPlan extends RevisionSummary {
 export type RevisionSummary = Schemas['RevisionSummary'];
 
 /**
- * The `Change-Reason` of an import from CMS files. Later imports recognize it in the history, so it must not change.
+ * The `Change-Reason` of an import of files from CMS, the federal agency that publishes plan data. Later imports look
+ * for this text in the history, so it must not change.
  */
 export const cmsReason = 'Imported from the CMS Public Use Files';
 
@@ -29,17 +30,23 @@ export const cmsReason = 'Imported from the CMS Public Use Files';
 export const isCmsImport = ({ statedByClient }: RevisionSummary): boolean =>
   withoutUndo(statedByClient?.reason ?? '') === cmsReason;
 
-/** The marks that an import puts on its writes. They are stored in the history, so they must not change. */
+/** Labels that an import attaches to its writes. They are stored in the history, so they must not change. */
 export type Mark =
   /** The plan has no manual edits, so a later import of CMS files needs no earlier revision. */
   | 'clean'
-  /** The plan's market was not declared complete before the import, and so is not complete after an undo. */
+  /**
+   * Before the import, nobody had confirmed that all plans of this state and year were stored, which tax credits
+   * require. The label tells an undo not to treat the remaining plans as a complete set.
+   */
   | 'undeclared-market';
 
 export const isClean = (revision: RevisionSummary): boolean =>
   isCmsImport(revision) && revision.marks?.includes('clean') === true;
 
-/** Whether a revision is an undo with a `base`, the link to its predecessor. Undos without one are not traced back. */
+/**
+ * Whether a revision is an undo that has `base`, the link to the previous revision. Only such undos are traced back to
+ * the write that they reversed.
+ */
 export const isLinkedUndo = ({ base, statedByClient: { reason = '' } = {} }: RevisionSummary): boolean =>
   base !== undefined && withoutUndo(reason) !== reason;
 
@@ -48,7 +55,8 @@ export const undoes = (undo: RevisionSummary, { statedByClient, revision }: Revi
   isUndoOf(undo.statedByClient?.changeSet ?? '', statedByClient?.changeSet ?? `${revision}`);
 
 /**
- * Whether a revision starts a new plan. A copy by `recover` or an undone deletion only restores one, edits included.
+ * Whether a revision starts a new plan. The `recover` command and the undo of a deletion also write `create` revisions.
+ * But they restore an earlier plan with its edits, so they are excluded.
  */
 export const isCreation = (revision: RevisionSummary): boolean =>
   revision.operation === 'create' && revision.copyOf === undefined && !isLinkedUndo(revision);
@@ -95,7 +103,11 @@ export class Revisions {
     return { ...found, plan: found.plan as Plan };
   }
 
-  /** Returns who changed a plan last; undefined if that is unknown. An import from CMS files leaves edits in place. */
+  /**
+   * Returns who last edited a plan; undefined if that is unknown. An import of CMS files preserves manual edits, so the
+   * last manual editor is returned even if such an import came later. If there was no manual edit, returns who last
+   * created or imported the plan.
+   */
   async findEditor(newest: NewestPlan): Promise<string | undefined> {
     if (isEdit(newest) && !isCmsImport(newest)) return newest.actor;
     const history = await this.listSinceCreation(newest);
@@ -176,7 +188,8 @@ export class Revisions {
     while (!this.#isHistoryBehind) {
       const path = `${toPlanPath(objectId)}/revisions?${query}`;
       const page = (await this.#read(path, String(newest))) as Schemas['RevisionPage'] | undefined;
-      // Waits only once per import. Waiting for each further plan would take too long.
+      // A request with a change token makes the API wait for the history to catch up. If it still returns no page, this
+      // flag stops all further requests for lists. Waiting again for each plan would take too long.
       if (page === undefined) this.#isHistoryBehind = true;
       yield* page?.items ?? [];
       if (page?.cursor === undefined) return;

@@ -1,6 +1,8 @@
 /**
  * Keeps each market's declared source (publisher, date, and result of the landscape check) accurate. An import clears
- * it before changing the market. A CMS import declares it again at the end, after checking the stored plans.
+ * it before changing the market. A CMS import declares it again at the end, after checking the stored plans. A market
+ * is an organization's plans in one state and year. CMS is the federal agency that publishes plan data. The landscape
+ * check compares the plans with CMS's landscape file, its list of plans and prices by county.
  */
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { inGroups } from '../../src/lib/groups.ts';

@@ -7,7 +7,11 @@ import type { Finding } from './layout.ts';
 
 type Rates = readonly Premium[] | undefined;
 
-/** Finds plans whose variant 01 keeps its rates while the other variants get new ones. Variants should share theirs. */
+/**
+ * Finds plans whose variants would end up with different rates, although they should share them. A plan's variants are
+ * its versions with different cost sharing, each stored under its own ID. The case is that the standard variant, 01,
+ * keeps its rates while others get new ones.
+ */
 export class SplitVariants {
   /** Both maps are keyed by the plan's ID without its variant suffix, and the year. */
   readonly #kept = new Map<string, { readonly label: string; readonly rates: Rates }>();

@@ -14,13 +14,18 @@ export interface StatedPlan {
   readonly objectId: string;
   /** The revision of which the file is an edited copy. */
   readonly revision?: number | undefined;
-  /** Whether it comes from CMS. Such files know nothing of the edits that people have made since the last import. */
+  /**
+   * Whether the plan comes from the federal CMS files. They lack any edits that users have made since the last import.
+   */
   readonly isPublished?: boolean;
   /** The plan exactly as JSON has it, in place of `values` and `rates`. */
   readonly whole?: Plan;
   /** Reads all but the rates. Absent if the files have only rates, so that the plan must be stored already. */
   readonly values?: (stored: Plan | undefined, removesMissing?: boolean) => StatedValues;
-  /** Whether `values` edits the stored plan, as a catalog's row does, so that its result needs no merge. */
+  /**
+   * Whether `values` edits the stored plan directly, so that its result needs no merge. That is the case for a catalog,
+   * a table with one row per plan.
+   */
   readonly isEdit?: boolean;
   /** Compares a catalog's row with the stored plan. `edited` is the result, unless the row is not applied. */
   readonly listWarnings?: (stored: Plan, edited?: Plan) => readonly RowWarning[];
@@ -59,7 +64,7 @@ export interface MergedPlan {
   readonly cells: readonly UnreadableCell[];
   /** Names of the stored plan's benefits and rates that stay although the files lack them. */
   readonly missing: readonly string[];
-  /** Side effects on the plan, such as getting another variant's rates. */
+  /** Side effects on the plan, such as getting the rates of another cost-sharing version of it. */
   readonly notes?: readonly string[];
 }
 

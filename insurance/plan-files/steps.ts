@@ -33,9 +33,15 @@ export type Step =
   | Finding
   | Difference
   | { readonly kind: 'decision'; readonly decision: Decision }
-  /** A stored market would get worse, and `rules.removesMissing` does not allow that. This is the last step. */
+  /**
+   * Ends the import, because a stored market (one state and year) would lose much of its data or change sharply, and
+   * `rules.removesMissing` does not allow that.
+   */
   | { readonly kind: 'refusal'; readonly text: string }
-  /** Clears part of a market's declaration. It must be sent before the decisions that follow. */
+  /**
+   * Clears part of a market's declaration. It must be sent before the decisions that follow. A market's declaration is
+   * its stored metadata, such as the list of plans on which tax credits are based.
+   */
   | { readonly kind: 'withdrawal'; readonly declaration: Declaration }
   /** Sets part of a market's declaration. It must be sent after all plans are written. */
   | { readonly kind: 'declaration'; readonly declaration: Declaration };
@@ -48,7 +54,10 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
   readonly stored: StoredPlans | undefined;
   /** How to change stored plans; undefined if they stay as they are. */
   readonly rules: Rules | undefined;
-  /** Reads a plan's other variants, to propagate a table's changes to them. If absent, only rates are propagated. */
+  /**
+   * Reads a plan's other variants, to propagate a table's changes to them. If absent, only rates are propagated. A
+   * plan's variants are its versions with different cost sharing, each stored under its own ID.
+   */
   readonly followers?: CurrentPlans | undefined;
   /** The states and years that a lone file of ZIP codes applies to, if stored plans cannot be listed. */
   readonly markets?: readonly Omit<MarketName, 'org'>[];
@@ -171,7 +180,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   }
   if (declarations.lacksYears)
     yield { kind: 'gap', text: "ZIP codes are stored with a year's plans. Import them with the plan files." };
-  // A plan without a readable state could be missing from any market, so none can be declared whole.
+  // A plan without a readable state could belong to any market. So no market can be declared to have all its plans.
   const isUncertain = scope === 'whole' && unplaced.length > 0;
   if (isUncertain) {
     const text = `No market is declared whole, because ${unplaced[0]} cannot be read or has no state (${count(unplaced.length, 'plan')} in all).`;
@@ -196,8 +205,8 @@ function decidePlan(
   compares = false,
 ): Promise<Decision> {
   const merging = { isConfirmed, isWhole: corrections.isWhole(plan.objectId) };
-  // If the file names a revision, `overwrites` does a three-way merge that never replaces somebody else's value. So it
-  // is always turned on for a catalog's row that has a revision.
+  // Despite its name, `overwrites` is safe if the file names a revision: the import then does a three-way merge, which
+  // never replaces somebody else's value. So it is always on for such rows of a table with one row per plan.
   const alwaysMerges = plan.isEdit === true && plan.revision !== undefined;
   return stored === undefined || rules === undefined
     ? decideNew(plan, stored, compares, merging)

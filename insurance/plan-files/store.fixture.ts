@@ -24,7 +24,7 @@ export class MemoryStore {
     return Object.fromEntries(this.#list().map((plan) => [plan.objectId.split(':')[1], plan]));
   }
 
-  /** All that quotes, ICHRAs and positions are calculated from. */
+  /** The plans and market metadata, which are the inputs of quotes and the other calculations. */
   get contents() {
     return {
       plans: this.#list().toSorted((a, b) => (a.objectId < b.objectId ? -1 : 1)),

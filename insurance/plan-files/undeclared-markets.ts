@@ -2,7 +2,9 @@ import { type Decision, isWritten, type StoredPlans } from './decision.ts';
 import { listQuotingMarkets, toMarketPath } from './declarations.ts';
 
 /**
- * Marks writes to markets that were not declared complete, so that an undo does not leave a partial one as complete.
+ * Labels the writes to markets that were not declared complete before the import. A market (one state and year) is
+ * declared complete once somebody confirms that all its plans are stored, which tax credits require. Without the label,
+ * an undo would remove the imported plans, and leave the remaining ones declared complete.
  */
 export class UndeclaredMarkets {
   readonly #stored: StoredPlans | undefined;

@@ -1,4 +1,7 @@
-/** Makes the decisions about a plan's variants agree, so that a file changes the plan whole or not at all. */
+/**
+ * Makes the decisions about a plan's variants agree, so that a file changes the plan whole or not at all. A plan's
+ * variants are its versions with different cost sharing, each stored under its own ID.
+ */
 import { listVariantIds } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { listSides } from '../rules/checks/plan-change.ts';
@@ -56,7 +59,10 @@ export async function settlePlan(
   return [...settled.values()];
 }
 
-/** Whether a conflict keeps a variant from a change that another one gets, although both should share it. */
+/**
+ * Whether the file changes a value that the variants share, and this variant cannot take that change because it
+ * conflicts with a later edit.
+ */
 function isLeftBehind(
   { objectId, contested, former: edited }: Decision,
   variants: readonly Decision[],

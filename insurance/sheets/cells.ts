@@ -33,7 +33,7 @@ export function readRatingArea(text: string): number | undefined {
 /** Reads a share from 0 to 1: `0.9631` or `96.31%`. */
 export function readShare(text: string): number | undefined {
   const isPercent = text.endsWith('%');
-  // A share is at most 1, so a comma must be decimal.
+  // A share is at most 1, so a comma must be a decimal separator, not a thousands separator.
   const number = readNumber(text.replace(/\s*%$/, '').replace(',', '.'), exact);
   const share = number !== undefined && isPercent ? Number((number / 100).toFixed(10)) : number;
   return share !== undefined && share <= 1 ? share : undefined;

@@ -10,7 +10,7 @@ const csvFormat = {
   relax_column_count: true,
   // An unclosed quote would otherwise swallow the rest of the file.
   max_record_size: 2 ** 20,
-  // A name may contain an inch sign.
+  // Tolerates a quotation mark within a cell, because a name may contain an inch sign.
   relax_quotes: true,
   // The parser does not report where it has tolerated a misplaced quote, so each record's raw text is needed.
   raw: true,
@@ -69,8 +69,9 @@ export async function* parseAnyCsv(
 }
 
 /**
- * csv-parse builds and discards an error for each record that is not as long as the first, which triples its time. That
- * is every record below a title, and in CMS files whose rows end with a comma. It has no option for this.
+ * Tells the parser to expect records of this length, through its private state, since there is no option for it.
+ * Otherwise, csv-parse builds and discards an error for each record whose length differs from the first, which triples
+ * its time. That affects every record below a title, and federal plan files whose rows end with a comma.
  */
 function expectLength(parser: Parser, length: number): void {
   Object.assign(Reflect.get(parser, 'state'), { expectedRecordLength: length });

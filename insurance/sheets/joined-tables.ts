@@ -3,7 +3,9 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Cell, nameTable, type Place, textOf } from './row.ts';
 import { squash } from './squash.ts';
 
-/** Whether a row is the header of a table that a reader knows. It gets only rows without a number or a date. */
+/**
+ * Tests whether a row is the header of a known kind of table. It is called only for rows without a number or a date.
+ */
 export type IsHeader = (texts: readonly string[], firstHeader: readonly string[]) => boolean;
 
 /** A number, a date, or an ID that begins with five digits, as that of a federal plan does. */

@@ -54,7 +54,7 @@ export async function* splitRegularCsv(
   }
   if (rest.length === 0) return;
   const last = split(rest);
-  // A file without a line feed is small, and may be only a byte order mark.
+  // A file with a single unterminated record is left to csv-parse, too. It is small, and may be only a byte order mark.
   yield typeof last === 'string' || isFirst ? 'irregular' : [last];
 }
 

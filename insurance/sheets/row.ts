@@ -161,7 +161,8 @@ export class Row {
     const price = readPrice(this.text(columns.copay), this.text(columns.coinsurance), report, (cell) =>
       this.#notation(columns[cell]),
     );
-    // A fault may look like a price: -5 in a format that shows 5.00.
+    // The text of a faulty cell may still parse as a price, as when -5 is formatted as 5.00. So faults are checked
+    // separately.
     const faults = priceParts.filter((part) => {
       const cell = this.#find(columns[part])?.cell;
       return isFault(cell) || isMarked(cell);

@@ -71,7 +71,8 @@ export class QuoteCheck {
       if (!isSuspect(cell)) continue;
       const share = this.#measureRowInside(cell, texts, at);
       if (share >= 1 && mayRefuse && !this.#listsCodes(cell)) {
-        // In a valid record, a line with more cells than the header is no proof of a lost row, but another line may be.
+        // If the record is valid CSV, a line of the cell that is wider than the header does not prove that a row was
+        // swallowed. So such lines are blanked, and the remaining lines are measured again.
         const evidence = isMalformed(cells) ? cell : this.#blankWideLines(cell);
         if (this.#measureRowInside(evidence, texts, at) >= 1) return toRefusal(at);
       }

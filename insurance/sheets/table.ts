@@ -84,7 +84,7 @@ export async function openIfZip(file: Blob | Uint8Array, name: string): Promise<
   const mark = toHex(await toBytes(file.slice(0, 4)));
   if (mark === '504b0304' || mark === '504b0506') return await openZip(file, name);
   if (mark !== 'd0cf11e0') return undefined;
-  // Excel keeps a workbook with a password in the container of its old format.
+  // The signature is that of an old .xls file. But Excel uses the same container for a password-protected .xlsx file.
   if (new TextDecoder('utf-16le').decode(await toBytes(file)).includes('EncryptedPackage'))
     throw new ExplainedError(
       `${name} is password-protected. Open it in Excel, remove the password, and save it.`,
@@ -137,8 +137,8 @@ async function openArchive(
 }
 
 /**
- * Opens a workbook inside an archive. Its bytes are released once a sheet has been read to its end, so that the 50 MB
- * of CMS's landscape file don't stay in memory for a whole import. Any further pass extracts it again.
+ * Opens a workbook inside an archive. Its bytes are released once a sheet has been read to its end, so that a 50 MB
+ * workbook does not stay in memory for a whole import. Any further pass extracts it again.
  */
 async function openInnerWorkbook(entry: ZipEntry, name: string, isPlanFile: boolean): Promise<Table[]> {
   if (entry.size > maxInnerWorkbookBytes)
@@ -165,7 +165,8 @@ async function extractParts(entry: ZipEntry, name: string): Promise<ZipEntry[]> 
     bytes.set(chunk, length);
     length += chunk.length;
   }
-  // A blob would be a second copy, and Bun streams it in huge chunks, each of which is unpacked at once.
+  // Passes the bytes without wrapping them in a Blob. That would copy them, and Bun streams a Blob in huge chunks, each
+  // of which is unpacked at once.
   return (await openIfZip(bytes, name)) ?? [];
 }
 

@@ -151,7 +151,7 @@ async function* streamRows(
   yield rows;
 }
 
-/** Whether a formula has no cached result. An empty result counts only if the formula returns a text. */
+/** Whether a formula has no cached result. An empty value is a valid result only if the formula returns a text. */
 const lacksResult = ({ formula, value, type }: StoredCell, { isCalculated }: Workbook): boolean =>
   formula !== undefined && (!isCalculated || value === undefined || (value === '' && type !== 'str'));
 

@@ -63,7 +63,8 @@ export async function* streamXml(
       const tagsBefore = tags;
       parser.write(xml.slice(lastTag, start));
       at = start;
-      // Each write scans an unfinished comment again, so more tries could take quadratic time.
+      // No tag was reported, so the fast path is given up for this chunk. The parser rescans an unfinished comment on
+      // each write, so further tries could take quadratic time.
       if (tags === tagsBefore) break;
       at = listener.readAhead?.(xml, start) ?? start;
       if (at > start) sinceTag = 0;

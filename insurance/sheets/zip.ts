@@ -10,10 +10,11 @@ import { type Chunks, readStream } from '../../src/client/files/decode.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 
-// An import reads several entries at once, so none may be queued. A small chunk unpacks to at most 16 MiB.
+// Workers are unlimited, because an import reads several entries at once, and none may wait for another. Chunks are
+// small, so that each unpacks to at most 16 MiB.
 configure({ useWebWorkers: false, maxWorkers: Number.MAX_SAFE_INTEGER, chunkSize: 16_384 });
 
-/** Seven times the federal Rate PUF. Entries are streamed, so this bounds time, not memory. */
+/** Seven times the size of the federal file of premium rates. Entries are streamed, so this bounds time, not memory. */
 const maxUnpackedBytes = 2 * 2 ** 30;
 const maxEntries = 10_000;
 

@@ -10,7 +10,10 @@ const looksLikeValue = (text: string): boolean =>
   /^['\s]*(?:true|false)\s*$/i.test(text) ||
   (/\d/.test(text) && !/\p{L}/u.test(text.replaceAll(lettersOfValues, '')));
 
-/** The writer and the reader of CSV files handle the apostrophe before a formula by themselves. */
+/**
+ * Whether a text needs an apostrophe from this module. A formula such as `=1+1` in a CSV file does not, because the CSV
+ * writer and reader add and remove that apostrophe themselves.
+ */
 const needsApostrophe = (text: string, isCsv: boolean): boolean =>
   /^'*[=+\-@\t\r]/.test(text) ? !isCsv : looksLikeValue(text);
 

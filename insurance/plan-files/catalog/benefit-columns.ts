@@ -48,7 +48,8 @@ function replacePrice(owner: object, price: Price): undefined {
 function toNewPrice(stated: Price, text: string, stored: Price | undefined): Price | undefined {
   const price = keepTerms(stated, text, stored);
   if (stored !== undefined) {
-    // A bare "No charge" is a whole price, but does not contradict a stored "No charge, no deductible".
+    // A cell with only "No charge" normally replaces the stored deductible terms. But it agrees with a stored "No
+    // charge, no deductible", so that term is kept.
     const agreed: Price = stored.deductibleApplies === 'no' ? { deductibleApplies: 'no', ...price } : price;
     if (writeCatalogPrice(agreed) === writeCatalogPrice(stored)) return undefined;
     return withText(isPriced(price) ? agreed : price);

@@ -37,7 +37,10 @@ export function readCell<Value>(cell: Cell, parse: Parse<Value>, notation: Notat
   );
 }
 
-/** Returns a text that is the same for equal values. A spreadsheet keeps 15 digits, and has its own line ends. */
+/**
+ * Returns a comparison key that ignores what a spreadsheet may alter: line endings, Unicode normalization, and the
+ * digits of a fraction beyond the 15th.
+ */
 export function toComparable(value: unknown): string | undefined {
   return JSON.stringify(value, (_, each) => {
     if (typeof each === 'string') return each.replaceAll(/\r\n?/g, '\n').normalize();
@@ -109,8 +112,10 @@ function combinePrices(cells: readonly Cell[], notation: Notation): Cell | undef
 }
 
 /**
- * Wraps a generated price as a cell. If the original cells have digits, `No charge` becomes `$0 copay`: an amount keeps
- * the stored price's terms, such as "after deductible," whereas `No charge` would replace them.
+ * Wraps a generated price text as a cell. `written` has the user's cells from which the text was generated. A price of
+ * zero is generated as `No charge`, but an import treats that wording differently from `$0`. Over a stored "$20 after
+ * deductible," `$0` keeps "after deductible," whereas `No charge` drops it. So if the user wrote digits, the text is
+ * changed to `$0 copay`.
  */
 export function toPriceCell(text: string, written: readonly Cell[]): Cell {
   const hasAmount = written.some((cell) => /\d/.test(textOf(cell)));

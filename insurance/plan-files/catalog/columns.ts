@@ -25,7 +25,7 @@ import {
 /** The columns that identify a row's plan. */
 export const keyColumns: readonly string[] = ['objectId', 'plan', 'revision'];
 
-/** Excel cuts a longer cell, which only a list can be. */
+/** Excel truncates longer cells, so an export leaves such a value out. Only a list can be that long. */
 const maxCellLength = 32_767;
 
 type Reader = Pick<Column, 'kind' | 'read' | 'describe'>;

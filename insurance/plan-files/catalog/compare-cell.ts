@@ -20,11 +20,12 @@ export function compareCell(cell: Cell, column: Column, plan: Plan, notation: No
   const shown = toText(exported).trim();
   const text = textOf(cell);
   const isComparable = !column.hasOtherType?.(plan);
-  // Stored texts include `NULL` and `#N/A`, which would be read as a blank and as an error.
+  // Compares the texts before parsing. A stored text may itself be `NULL` or `#N/A`, which the parser would take for a
+  // blank or an error.
   if (text === shown && isComparable) return same;
   const { kind, value } = readCell(cell, column.read, notation);
-  // An unchanged exported number may be ambiguous by itself: 1.125 could also mean 1,125. Padding it to 1.1250 does not
-  // help, because a spreadsheet drops the zero.
+  // Accepts a number that equals the exported one, even if the parser finds it ambiguous: 1.125 could also mean 1,125.
+  // An export cannot avoid that by writing 1.1250, because a spreadsheet drops the zero.
   if (kind === 'unreadable' && text === String(exported) && isComparable) return same;
   if (kind === 'unreadable') {
     // A spreadsheet's error, such as `#REF!`, has its own explanation.

@@ -23,7 +23,8 @@ export interface Source {
   readonly column: SheetColumn;
   readonly target: Target;
   /**
-   * Returns the target's part of a cell, after any replacement of its text. Ignores `target.share` and `target.term`.
+   * Returns the target's part of a cell, after any replacement of its text. Ignores the column's qualifiers, such as
+   * "plan pays" (`target.share`) and "after deductible" (`target.term`).
    */
   take(cell: Cell): Cell;
   /** Like `take`, but also applies `target.share` and `target.term` to a price. */
@@ -40,7 +41,9 @@ export class CorrectedSheet {
   /** Default values by standard header. An empty text means that somebody has chosen to have no default. */
   readonly defaults: ReadonlyMap<string, string>;
   readonly notation: Notation;
-  /** False for a sheet with `objectId`, or with only Planbase's own headers. */
+  /**
+   * Whether a company designed the sheet. False if it resembles an export: it has `objectId`, or only standard headers.
+   */
   readonly isCompanySheet: boolean;
   readonly #sourcesByName: ReadonlyMap<string, readonly Source[]>;
 

@@ -37,7 +37,8 @@ function findResemblance(table: Table): Resemblance {
   if (missing?.length === 0) return 'other file';
   const hasMostlyRates =
     rateNames !== undefined && rateNames.filter(isRateColumn).length > rateNames.length / 2;
-  // A company's column "Benefit" may only say Medical or Dental.
+  // A column named `benefit` does not prove that there is a row per benefit. A company may use it for Medical or
+  // Dental.
   const hasBenefitRows =
     names.includes('benefit') &&
     (names.includes('covered') || (names.includes('planYear') && names.includes('copay')));
@@ -53,7 +54,10 @@ export const areOwnHeaders = (titles: readonly string[]): boolean =>
   new Set(titles).size === titles.length &&
   titles.every(isOwnHeader);
 
-/** Whether Planbase's own headers mean what they do in an export, to which someone may have added columns. */
+/**
+ * Whether a sheet looks like a Planbase export, possibly with added columns. The headers that an export writes can then
+ * be trusted to have their usual meaning.
+ */
 export const isLikeExport = (titles: readonly string[]): boolean =>
   areOwnHeaders(titles) || titles.includes('objectId');
 

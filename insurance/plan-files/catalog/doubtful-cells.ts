@@ -2,7 +2,9 @@ import { CellDoubts, type CellKind } from '../../sheets/doubts.ts';
 import { parseCustomHeader } from './columns.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
 
-/** Returns the warnings about a sheet's readable cells, after their corrections. */
+/**
+ * Returns warnings about cells that are readable but may be misread. The user's text replacements are applied first.
+ */
 export function warnOfDoubtfulCells(corrected: CorrectedSheet): string[] {
   const doubts = new CellDoubts();
   for (const { column, target, take } of corrected.sources) {

@@ -94,7 +94,7 @@ export function createPlan(given: CatalogRow, org: string): StatedValues {
   draft.creationDate = draft.validFrom ?? findToday();
   deriveCopay(draft, faults);
   const checks = [checkRequired, checkYear, checkCustomFields].map((check) => check(draft, faults));
-  // With enough defaults, a heading or a footnote would become a plan.
+  // Rejects a row with only one filled cell. It may be a heading or a footnote, which defaults could turn into a plan.
   const isOnlyKey = sheet.sheet.columns.length > 2 && row.cells.filter((cell) => !isEmpty(cell)).length === 1;
   if (isOnlyKey)
     return toValues(
@@ -129,8 +129,8 @@ function applyEdits(draft: Plan, edits: readonly Edit[]): Faults {
 }
 
 /**
- * Defaults a new plan's copay to the highest copay of its benefits. If they have no prices, and searches would take the
- * resulting 0 for a real price, the copay stays unset.
+ * Defaults a new plan's copay to the highest copay of its benefits. If no benefit has a price, that gives 0. The 0 is
+ * kept only if searches recognize it as unknown. Otherwise, the copay stays unset.
  */
 function deriveCopay(draft: Plan, faults: Faults): void {
   const costs = draft.planCostShares;

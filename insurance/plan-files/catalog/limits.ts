@@ -1,5 +1,6 @@
 /**
- * A catalog is held in memory, because its review looks at all values. These limits are for all sheets of an import.
+ * A catalog (a table with one row per plan) is held in memory, because the review of its columns looks at all values.
+ * These limits are for all sheets of an import.
  */
 import { count } from '../../../src/lib/count.ts';
 

@@ -12,7 +12,7 @@ export const terms = ['no deductible', 'after deductible'] as const;
 
 /** One value of a plan that a column fills. */
 export interface Target {
-  /** One of Planbase's own headers. */
+  /** The header under which an export writes this value, such as `deductible`. */
   readonly name: string;
   /** Which side of a pair such as `$500/$1,000` has the value. Undefined for the whole cell. */
   readonly half?: 0 | 1 | undefined;
@@ -58,6 +58,6 @@ export function writeMeaning(targets: readonly Target[]): string {
   return lists.map((list) => list.map(writeTarget).join(', ') || ignore).join(' / ');
 }
 
-/** Whether a correction makes its column a part of the key. */
+/** Whether a rule for reading a column makes that column part of the key that identifies a plan. */
 export const isKey = ({ value, meaning }: Correction): boolean =>
   value === undefined && (parseMeaning(meaning) ?? []).some(({ name }) => name === 'plan');

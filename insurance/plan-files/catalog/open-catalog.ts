@@ -84,7 +84,8 @@ const hasCosts = ({ corrected }: SettledSheet): boolean =>
 const hasKey = ({ corrected }: SettledSheet): boolean => corrected.listSources('plan').length > 0;
 
 /**
- * Leaves out sheets such as a list of contacts, whose questions nobody could answer, if others look more like plans.
+ * Chooses the sheets that look most like tables of plans. Otherwise, a sheet such as a list of contacts would raise
+ * questions about its columns that nobody could answer.
  */
 function chooseSheets(sheets: readonly SettledSheet[]): readonly SettledSheet[] {
   const withPlans = sheets.filter((sheet) => isKnown(sheet) || hasCosts(sheet));

@@ -71,7 +71,7 @@ export const readCatalogPrice: Parse<Price> = (text, notation) => {
 
 const relations = { no: ', no deductible', first: ' after deductible', also: ', then deductible' } as const;
 
-/** Without rounding, 0.07 is 7.000000000000001%. */
+/** Formats a share as a percentage. It rounds, because 0.07 * 100 is 7.000000000000001. */
 export const writePercent = (share: number): string => `${writeNumber(Number((share * 100).toFixed(6)))}%`;
 
 const writeDollars = (amount: number): string => `$${writeNumber(amount).replace(/\.\d$/, '$&0')}`;

@@ -66,7 +66,9 @@ export async function reviewSheet(
   };
 }
 
-/** Lists the questions about a sheet. With only Planbase's own headers, the only one is about a missing plan year. */
+/**
+ * Lists the questions about a sheet. If all its headers are those of an export, it asks only for a missing plan year.
+ */
 function ask(settled: SettledSheet, isExport: boolean): Question[] {
   const { corrected } = settled;
   if (!isExport) return listQuestions(settled);

@@ -6,7 +6,10 @@ import type { Correction, SavedCorrections } from '../../people-files/census/cor
 import type { Review } from '../../people-files/census/review.ts';
 
 export interface ColumnChoices {
-  /** The user's corrections for this import. Each applies to every sheet that has its header. */
+  /**
+   * The user's corrections for this import. Each applies to every sheet that has its header. A correction is a rule
+   * that says how to read a column or a cell's text.
+   */
   readonly given?: readonly Correction[];
   /**
    * Corrections saved by earlier imports. A set with the same headers as a sheet applies, unless `given` overrides it.

@@ -50,7 +50,8 @@ function warnOfKeptTerms({ sheet, row, key }: CatalogRow, edited: Plan): RowWarn
 }
 
 /**
- * A column whose new header is not recognized becomes a custom field, and the value that it used to fill goes stale.
+ * Detects a possibly renamed column. An unrecognized header becomes a new custom field, and the value that the column
+ * used to fill goes stale. So if a row adds a custom field, this lists the stored values that have no column.
  */
 function warnOfLackingColumns({ sheet }: CatalogRow, stored: Plan, edited: Plan): RowWarning[] {
   const storedFields = Object.keys(stored.custom ?? {});

@@ -40,7 +40,8 @@ export function followColumns(saved: SavedCorrections, { columns }: CatalogSheet
     const present = byTitle.get(titles[at] ?? '') ?? [];
     if (former.length === present.length) return present[former.indexOf(at)];
     if (column === undefined || !present.includes(column)) return undefined;
-    // If the first `PCP` has the letter of the saved second one, it could be either.
+    // With a repeated title, the first `PCP` may now be where the second `PCP` was saved. It could then be either of
+    // them, so it is not matched.
     const savedAt = positions.get(toLetterHeader(column.at)) ?? at;
     return savedAt !== at && former.includes(savedAt) ? undefined : column;
   };

@@ -21,7 +21,10 @@ import { type ColumnChoices, defaultHeader } from './review-types.ts';
 import { followColumns, type GoneColumn } from './saved-columns.ts';
 import { type CatalogSheet, listTitles } from './sheet.ts';
 
-/** `layout` is a meaning that was saved for similar headers, and `values` a new proposal. */
+/**
+ * Where a column's mapping comes from: the user (`correction`), a standard header (`header`), a mapping saved for a
+ * similar sheet (`layout`), or a new proposal (`values`).
+ */
 type Origin = ReviewedColumn['source'];
 
 export interface SettledSheet {

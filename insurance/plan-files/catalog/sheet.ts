@@ -1,4 +1,7 @@
-/** Reads the cells of a catalog into memory, before anything is known about their meaning. */
+/**
+ * Reads the cells of a catalog into memory, before anything is known about their meaning. A catalog is a table with one
+ * row per plan.
+ */
 
 import { count } from '../../../src/lib/count.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
@@ -21,7 +24,9 @@ export interface SheetValue {
 }
 
 export interface SheetColumn {
-  /** The title, or `column F` if that is blank or repeated. Corrections name a column by this. */
+  /**
+   * The name by which column mappings refer to the column: its title, or `column F` if the title is blank or repeated.
+   */
   readonly header: string;
   /** The text of its header cell. */
   readonly title: string;

@@ -9,14 +9,15 @@ import { listExamples, listNames, quote } from './proposals/phrasing.ts';
 import type { CatalogReview } from './review-types.ts';
 
 /**
- * How many stored values without a column a warning lists. The limit is high, since any may be the renamed column's.
+ * The most names in the warning about stored values that have no column in the sheet. That warning helps to spot a
+ * renamed column. Any of the names could be the one that matters, so the limit is high.
  */
 const maxNamedValues = 50;
 
 /** Ignores case, spaces, and punctuation. */
 const toLooseId = (objectId: string): string => objectId.toLowerCase().replaceAll(/[^\p{L}\d]/gu, '');
 
-/** Warns once for a whole catalog of each way in which the stored plans may not end up as its author expects. */
+/** Collects the possibly unintended effects of a table with one row per plan, and gives one warning for each kind. */
 export class UpdateWarnings {
   readonly #stored: StoredPlans | undefined;
   readonly #cases: Record<RowWarning['kind'], Set<string>> = {

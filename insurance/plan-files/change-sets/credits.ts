@@ -59,7 +59,7 @@ export async function readUndoEffect(
   checked: UndoResult,
 ): Promise<CreditEffect> {
   const kept = new Set(checked.conflicts.flatMap(({ objectIds }) => objectIds));
-  // Only the on-exchange variant, 01, can be the benchmark plan on which tax credits are based.
+  // Only the standard version of a plan on the exchange, whose ID has the suffix 01, can affect tax credits.
   const mayCount = ({ objectId }: Written) =>
     !kept.has(objectId) && (findVariantInId(objectId) ?? '01') === '01';
   const edits = listEdits(writes).filter(mayCount);

@@ -1,4 +1,8 @@
-/** Undoes writes of health plans. A plan's variants are undone together, and its market's declaration is updated. */
+/**
+ * Undoes writes of health plans. A plan's variants are undone together, and its market's declaration is updated. A
+ * plan's variants are its versions with different cost sharing, each stored under its own ID. A market's declaration is
+ * its stored metadata, such as the list of plans on which tax credits are based.
+ */
 
 import type { Send, Written } from '../../../src/client/change-sets/history.ts';
 import { Reversal, type UndoOptions, type UndoRules } from '../../../src/client/change-sets/reversal.ts';
@@ -29,13 +33,14 @@ export class Undo extends Reversal {
 const undeclaredMark = 'undeclared-market';
 
 /**
- * The options for undoing writes to a market that was not declared complete before them. Its list of benchmark plans
- * stays, so that removed plans count as missing, and the rest does not pass for a complete market. The undo's own
- * writes carry the mark, too, or a redo would make those plans optional.
+ * The options for undoing writes to a market that nobody had declared complete (confirmed to have all its plans) before
+ * them. The undo leaves the market's list of expected plans as it is. Quotes then see that the removed plans are
+ * missing, and do not base a tax credit on the remaining ones. The undo's own writes get the same mark. Otherwise, a
+ * redo would list those plans as optional, and their absence would go unnoticed.
  */
 const whileUndeclared = { updatesBenchmark: false, marks: [undeclaredMark] };
 
-/** Returns undefined unless the plan has a HIOS ID. */
+/** Derives the market from a federal (HIOS) plan ID, which contains the state. Returns undefined for other IDs. */
 function findMarket({ objectId, _org: org }: Written): MarketName | undefined {
   const id = parseObjectId(objectId);
   const state = id && stateOfPlan(id.id);
@@ -57,7 +62,10 @@ export function listUndeclared(writes: readonly Written[]): Set<string> {
 const describe: UndoRules['describe'] = ({ objectId, detail }) =>
   `${toShownId(objectId)}: ${detail.replace(/^\/.*?(?= was )/, (path) => describePlace(path, new Map()))}`;
 
-/** Clears the date and landscape check that a CMS import declared for a market. After the undo, they are outdated. */
+/**
+ * Clears what an import of federal (CMS) files recorded about a market: the date of its data, and whether it agreed
+ * with the published prices. Both are outdated after the undo.
+ */
 async function clearSources(send: Send, write: Written, cleared: Set<string>): Promise<void> {
   const market = findMarket(write);
   if (market === undefined || !isCmsImport(write)) return;

@@ -19,7 +19,7 @@ const forFamily = ['FamilyPerGroup', 'Family'];
 const toGroupPart = (text: string): string => text.replace(/^.*\|\s*/, '');
 const toPersonPart = (text: string): string => text.replace(/\s*\|.*$/, '');
 
-/** The files of state-based exchanges have these two headers swapped. */
+/** These two headers are swapped in the files for states that run their own exchange (insurance marketplace). */
 const [drugFamily, drugSecondTier] = ['DEHBInnTier1FamilyMOOP', 'DEHBInnTier2IndividualMOOP'];
 
 /**

@@ -35,7 +35,10 @@ const benefitColumns = [
   ...[firstTier, ...otherTiers.map(([, columns]) => columns)].flatMap(Object.values<string>),
 ];
 
-/** Missing prices are a fault, except in the files of state-based exchanges, whose column names have spaces. */
+/**
+ * Reports missing price columns as an error. The files for states that run their own insurance exchange never have
+ * prices, so they get only a note. They are recognized by the spaces or underscores in their column names.
+ */
 export function checkPriceColumns({ table, header, columns }: CmsFile): Finding[] {
   const missing = [firstTier.copay, firstTier.coinsurance].filter((name) => !columns.has(name));
   // A short extract may have only one of the two price columns. A file with other network tiers always has both.

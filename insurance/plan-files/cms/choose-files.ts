@@ -7,7 +7,9 @@ export interface PremiumFiles {
   readonly rates: CmsFile;
   readonly serviceAreas: CmsFile;
   readonly ratingAreas: readonly CmsFile[];
-  /** Whether the rates come with their plans. Rates alone may be a correction for one of a state's rating areas. */
+  /**
+   * Whether the import also has the file of plans. Rates without it may be a correction for only one region of a state.
+   */
   readonly hasPlans: boolean;
 }
 
@@ -20,7 +22,11 @@ export interface CmsFiles {
   readonly crosswalk: CmsFile | undefined;
   readonly zipCodes: CmsFile | undefined;
   readonly skipped: readonly CmsFile[];
-  /** Set if there are only landscape files: the error to show, unless they can be used to check stored plans. */
+  /**
+   * Set if the only usable files are landscape files, the government's lists of plans and prices by county. They have
+   * too little detail to create plans, but stored plans can be checked against them. This is the error to show if there
+   * are no such plans.
+   */
   readonly refusal?: string;
 }
 
@@ -89,7 +95,7 @@ export function requireColumns({ table, kind, header, columns }: CmsFile): void 
   const missing = columns.findMissing(kind.needs);
   if (missing !== undefined)
     throw new ExplainedError(`${nameTable(table)} is missing the column ${missing}.`);
-  // The landscape file has duplicate column names, but only in columns that are not read.
+  // Skips the check for duplicate column names. The landscape file has some, but only in columns that are not read.
   if (kind.name === 'landscape') return;
   const names = header.texts.map(normalize);
   const repeated = names.findIndex((name, index) => name !== '' && names.indexOf(name) < index);

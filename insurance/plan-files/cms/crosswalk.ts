@@ -14,7 +14,7 @@ const readPlanId = (text: string): string | undefined =>
     : undefined;
 
 /**
- * Returns the year of the successors, which is in the names of the columns `PlanID_2026` and `PlanID_2027`.
+ * Returns the new plan year, which is the later one in column names such as `PlanID_2026` and `PlanID_2027`.
  *
  * @throws {ExplainedError} if the file lacks them
  */
@@ -27,7 +27,10 @@ export function findPlanYear({ table, columns }: CmsFile): number {
   );
 }
 
-/** Reads the Plan ID Crosswalk, which has a row for each of last year's plans and each of its counties. */
+/**
+ * Reads the Plan ID Crosswalk, the federal file that says which plan succeeds each of last year's plans. It has a row
+ * for each plan and county.
+ */
 export async function* readCrosswalk(file: CmsFile, states: States): AsyncGenerator<Item> {
   const planYear = findPlanYear(file);
   const byState = new Map<string, Renewal[]>();

@@ -18,7 +18,10 @@ export function readMedicalShare(row: Row): EhbShare {
   return isCut ? { share: (percent + 0.5) / 100, isEstimate: true } : { share };
 }
 
-/** Before 2018, the column had dollars per month, which cannot be converted to a share of the premium. */
+/**
+ * Reads the share of a dental plan. Before 2018, the column had dollars per month, which cannot be converted to a
+ * share.
+ */
 export function readDentalShare(row: Row, planYear = 0): EhbShare {
   const column = 'EHBPediatricDentalApportionmentQuantity';
   const text = row.text(column);

@@ -84,8 +84,9 @@ function findOrder(texts: readonly string[]): Notation['order'] {
 }
 
 /**
- * In some files, no date reveals whether the day or the month comes first. CMS puts the month first, but if another
- * file was saved with the day first, such a file is ambiguous.
+ * Parses each file's dates. In some files, no date reveals whether the day or the month comes first. The month is then
+ * assumed to be first, as in the published files. But if another file was saved with the day first, no order is
+ * assumed, and a date such as 1/4/2026 is unreadable.
  */
 function readDates(files: readonly ReadonlyMap<string, Dated>[]): ReadDate[][] {
   const surveyed = files.map((found) => {

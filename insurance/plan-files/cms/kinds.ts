@@ -5,7 +5,8 @@ import { CmsColumns, listNames, normalize } from './columns.ts';
 
 /**
  * The CMS Public Use Files, and the tables that go with them. A table gets the first kind whose `marks` columns it has.
- * The columns in `needs` are required. A kind that `isSkipped` has nothing that Planbase stores.
+ * The columns in `needs` are required. A kind that `isSkipped` has nothing that Planbase stores. CMS is the federal
+ * agency that publishes plan data.
  */
 const kinds = [
   {

@@ -84,7 +84,7 @@ export function readPlan(row: Row, id: string): CmsPlan {
     metalLevel: row.read('MetalLevel', readMetalLevel),
   });
   const attributes = readAttributes(row, id);
-  // Assumes silver if the metal level is unknown, because the plan may then count toward the benchmark.
+  // Assumes silver if the metal level is unknown. Tax credits are based on silver plans, so none may be overlooked.
   const kind = findKind({ objectId: id, metalLevel: 'Silver', ...texts, attributes });
   const offeredTo = row.read('ChildOnlyOffering', (text) => offerings.get(squash(text)));
   const ehb = kind.isDental ? readDentalShare(row, planYear) : readMedicalShare(row);
@@ -181,8 +181,9 @@ function readAttributes(row: Row, id: string): Record<string, string> {
 }
 
 /**
- * An insurer files its own value if CMS's calculator does not fit the plan. No quote depends on it, so an unreadable
- * one does not fail the import: it is stored as filed, and the actuarial value check reports it.
+ * Reads the actuarial value, the share of costs that the plan pays. An insurer files its own value if the government's
+ * calculator does not fit the plan. No quote depends on it, so an unreadable value does not fail the import. It is
+ * stored as filed, and the actuarial value check reports it.
  */
 function readActuarialValue(row: Row): string | undefined {
   const text = ['IssuerActuarialValue', 'AVCalculatorOutputNumber']
@@ -202,7 +203,7 @@ function readCount(text: string): number | undefined {
   return count !== undefined && count <= 1_000 ? count : undefined;
 }
 
-/** In these columns, 0 means none. */
+/** Reads limits such as the number of free visits. In these columns, 0 means that the plan has no such rule. */
 function readCaps(row: Row): Caps {
   return present({
     freeVisits: row.read('BeginPrimaryCareCostSharingAfterNumberOfVisits', readCount) || undefined,

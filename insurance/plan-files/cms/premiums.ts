@@ -1,4 +1,7 @@
-/** Joins rates, service areas and rating areas into premiums, and reports whatever does not match. */
+/**
+ * Joins rates, service areas and rating areas into premiums, and reports whatever does not match. A service area is
+ * where a plan is sold. A rating area is a region within which a plan has the same premiums.
+ */
 
 import { findHiosState, type Selection, select } from '../../../src/plan/selection.ts';
 import type { Premium } from '../../../src/plan/types.ts';
@@ -16,7 +19,7 @@ import { getOrAdd } from './values.ts';
 
 /** The keys for looking up a plan's premiums. */
 export interface RatedPlan extends Seller {
-  /** The plan's id without its variant. */
+  /** The plan's ID without a suffix such as `-01`. The suffix names a variant, a version with its own cost sharing. */
   readonly standardId: string;
   readonly name: string | undefined;
   readonly serviceAreaId: string | undefined;

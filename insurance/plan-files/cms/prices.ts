@@ -1,4 +1,7 @@
-/** Turns the rates of a plan in one rating area and period into the prices of a stored premium. */
+/**
+ * Turns the rates of a plan in one rating area and period into the prices of a stored premium. A rating area is a
+ * region within which a plan has the same premiums.
+ */
 import { equal } from '../../../src/lib/json/value.ts';
 import type { Premium } from '../../../src/plan/types.ts';
 import { collect, present } from '../../rules/document/make.ts';
@@ -25,7 +28,8 @@ const isStated = (rate: number): boolean => rate > 0 || rate === unknown;
 
 export function toPrices(group: RateGroup, isChildOnly: boolean): Priced {
   const [usual, tobacco] = [toLookup(group.byAge?.rates), toLookup(group.tobaccoByAge?.rates)];
-  // If there are family tiers, rates by age apply only to child-only policies.
+  // A plan with family tiers is priced by type of household, such as a couple. Its rates by age then apply only to
+  // child-only policies.
   const sold =
     group.byAge === undefined ? [] : findSoldAges(usual, isChildOnly || group.byTier !== undefined);
   const oldest = sold.at(-1);

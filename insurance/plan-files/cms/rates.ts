@@ -1,4 +1,6 @@
-/** Reads the Rate file. */
+/**
+ * Reads the federal Rate file, which has premiums by age, or by family tier (a type of household, such as a couple).
+ */
 import { type FamilyTier, familyTiers } from '../../rules/rating/household.ts';
 import { ageBands } from '../../rules/rating/premium.ts';
 import { readAmount, readDay, readRatingArea, readWhole, readYear } from '../../sheets/cells.ts';
@@ -10,7 +12,8 @@ import { type Reader, type States, visitRows } from './rows.ts';
 import { getOrAdd, readName } from './values.ts';
 
 /**
- * Markers in place of a rate: no row or a blank cell; a placeholder such as 9999; an unreadable cell, already reported.
+ * Special values in place of a rate. `absent`: there is no row, or the cell is blank. `notSold`: the cell has a
+ * placeholder such as 9999. `unknown`: the cell is unreadable, and has been reported.
  */
 export const [absent, notSold, unknown] = [0, -1, -2];
 

@@ -1,6 +1,7 @@
 /**
  * Finds the rating areas of counties in the landscape file, or in tables by county, by ZIP code, or by its first
- * digits.
+ * digits. A rating area is a region within which a plan has the same premiums. The landscape file is the government's
+ * list of plans and prices by county.
  */
 import { counties } from '../../places/counties.ts';
 import { readRatingArea } from '../../sheets/cells.ts';

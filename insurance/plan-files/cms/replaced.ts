@@ -4,9 +4,7 @@ import { careCosts } from '../../rules/document/make.ts';
 import type { CmsFiles } from './choose-files.ts';
 import { attributeNames, documentNames } from './plan.ts';
 
-/**
- * The properties that CMS files always replace, even by leaving them blank. They say nothing about other properties.
- */
+/** The properties that an import of the federal CMS files always replaces. A blank cell removes the stored value. */
 const stated: readonly (keyof Plan)[] = [
   '_org',
   'objectId',

@@ -54,8 +54,8 @@ const withoutNulls = (row: TableRow): TableRow =>
   row.cells.some(isNull) ? { ...row, cells: row.cells.map((cell) => (isNull(cell) ? '' : cell)) } : row;
 
 /**
- * Stops parsing a row once its state is known to be unwanted. The landscape workbook has 9 million cells, and most
- * imports need only one state.
+ * Stops parsing a row once its state is known to be unwanted. The federal workbook of prices by county has 9 million
+ * cells, and most imports need only one state.
  */
 function skipOtherStates({ table, columns }: CmsFile, states: States): Table {
   if (states === undefined) return table;

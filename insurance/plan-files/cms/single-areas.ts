@@ -1,4 +1,7 @@
-/** Infers the rating area in states that have only one, such as New Jersey, so that they need no table of areas. */
+/**
+ * Infers the rating area in states that have only one, such as New Jersey, so that they need no table of areas. A
+ * rating area is a region within which a plan has the same premiums.
+ */
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { counties } from '../../places/counties.ts';
 import type { PremiumFiles } from './choose-files.ts';

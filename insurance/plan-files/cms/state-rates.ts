@@ -11,7 +11,8 @@ export function stateRates(premiums: Premium[], id: string, place: Place): Chang
     if (premiums.length === 0)
       return { premiums: rules.isWhole ? [] : (stored ?? []), missing: [], cells: [] };
     if (stored !== undefined && rules.isWhole) {
-      // Complete CMS files outrank stored rates, so even a large change is not checked against them.
+      // Files with a whole market are authoritative. So their rates are applied as if none were stored, which skips the
+      // check for implausibly large changes.
       const alone = change(plan, rules);
       return areSameRates(alone.premiums, stored) ? { ...alone, premiums: stored } : alone;
     }

@@ -14,7 +14,7 @@ export function readName(text: string): string | undefined {
 export const readState = (text: string): string | undefined =>
   Object.hasOwn(states, text) ? text : toState(text);
 
-/** Returns the state in a HIOS plan id, such as `99901TX0010003`. */
+/** Returns the state in a federal (HIOS) plan ID: `TX` for `99901TX0010003`. */
 export function stateOfPlan(id: string): string | undefined {
   const state = id.slice(5, 7);
   return Object.hasOwn(states, state) ? state : undefined;

@@ -23,7 +23,10 @@ const households = [...ageBands.map((age) => [{ age }]), family];
 /** Stands for the ZIP codes that no plan names. */
 const otherZipCode = '00000';
 
-/** The plans of one version of a market that can decide a benchmark, without their benefits. */
+/**
+ * The plans of one version of a market that can decide a benchmark. Each is kept as a card (the compact form of a plan
+ * that quotes use), without its benefits.
+ */
 export class BenchmarkCards {
   readonly cards: PlanCard[] = [];
 

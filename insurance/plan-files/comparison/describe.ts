@@ -1,4 +1,4 @@
-/** Says what differs in a market, whether or not that makes it worse. */
+/** Describes how two versions of a market differ. A market is an organization's plans in one state and year. */
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { toMoney } from '../../rules/care/cost-sharing.ts';

@@ -55,7 +55,8 @@ export function fromLandscapes(
       return row === undefined ? [] : listAgreeing(row, rates);
     },
     hasLimit(plan, counties, { name, whom }) {
-      // The off-exchange and limited cost-sharing variants have the standard amounts.
+      // The file has no columns for a plan's off-exchange version (00) or its limited cost-sharing version (03). Both
+      // have the amounts of the standard version (01).
       const { variant: own = '01' } = plan.kind;
       const variant = own === '00' || own === '03' ? '01' : own;
       const isWanted = (column: LimitColumn) => column.name === name && column.whom === whom;
@@ -93,9 +94,10 @@ export const findCheck = ({ sources = [] }: DeclaredPlans, county: string) =>
 const usualHouseholds = [14, 18, 21, 27, 30, 40, 50, 60].map((age) => toHousehold([{ age }]));
 
 /**
- * Derives evidence from a stored market, which keeps only whether each county agreed with the landscape file. Agreement
- * is taken to confirm the ages and limits that CMS's file has. It confirms no EHB share, because the stored result
- * survives an edit of that share.
+ * Derives evidence from a stored market, which records only whether each county agreed with the landscape file.
+ * Agreement is taken to confirm deductibles, maximums, and the premiums at the ages that the file lists. It does not
+ * confirm the share of the premium for essential health benefits (EHB), because editing that share leaves the recorded
+ * result in place.
  */
 export function fromDeclaration(declared: DeclaredPlans): Evidence {
   const agrees = (plan: PlanCard, counties: Counties) =>

@@ -1,11 +1,17 @@
-/** Counts the plans that keep, change, gain, or lose each field. It knows no list of fields, so it misses none. */
+/**
+ * Counts the plans that keep, change, gain, or lose each field between two versions of a market. The fields are found
+ * by walking the plans, so a new field is covered automatically.
+ */
 import type { Plan } from '../../../src/plan/types.ts';
 import { getOrAdd } from '../cms/values.ts';
 
 /** A plan, with an opaque text that identifies its insurer's drug lists. */
 export type ComparedPlan = Plan & { readonly drugLists?: string | undefined };
 
-/** All numbers count plan variants. */
+/**
+ * All numbers count plan variants. A plan's variants are its versions with different cost sharing, each stored under
+ * its own ID.
+ */
 export interface Tally {
   had: number;
   /** The variants that keep less than half of their values in this field, such as 3 of 40 copays. */
@@ -78,7 +84,8 @@ function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isC
   function addMembers(outer: Field, owner: unknown, members: Record<string, unknown>): void {
     for (const name in members) {
       if (ignored.has(name)) continue;
-      // Custom fields are private, and no part of a market. An attribute or a document may have that name, too.
+      // Skips custom fields, which are private. The type check spares an attribute or a document that is named
+      // `custom`.
       if (name === 'custom' && typeof members[name] === 'object') continue;
       const field = enter(outer, name);
       if (!tables.has(name)) add(field, owner, members[name]);

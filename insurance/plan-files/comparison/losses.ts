@@ -1,6 +1,7 @@
 /**
  * Decides whether a new version of a market is worse: much of the data that quotes use disappears, or amounts change
  * sharply and no CMS landscape file confirms them. A correction of a few plans does not count, unless it is extreme.
+ * The landscape file is the government's list of plans and prices by county.
  */
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
@@ -13,7 +14,10 @@ import { essentials, type Measures } from './market-change.ts';
 import { findLargest, isExtreme, isFar } from './moves.ts';
 import type { PlanMove } from './plan-moves.ts';
 
-/** A change of up to this many plans, with all their variants, is a correction, unless they are most of the market. */
+/**
+ * A change of up to this many plans counts as an ordinary correction, unless they are more than half of the market. All
+ * cost-sharing versions of a plan count as one plan.
+ */
 const fewPlans = 5;
 
 /** Fields that list missing rates, so losing them is an improvement. */
@@ -83,7 +87,8 @@ function listFarMoves({ moves, benchmarks, isConfirmed }: Measures, isMany: IsMa
     const largest = findLargest(held);
     return largest === undefined ? [] : [`move ${describe(held)}, most in ${toShownId(largest.planId)}`];
   }
-  // Benchmark changes have no minimum number of plans, because one plan can change everybody's tax credit.
+  // A change of the benchmark (the premium on which tax credits are based) needs no minimum number of plans, because
+  // one plan can change everybody's credit.
   const credits = benchmarks.moves.filter((move) => isFar(move) && !move.counties.every(isConfirmed));
   const left = isOverFew(countPlans(departures)) ? departures.flatMap(({ counties }) => counties) : [];
   return [

@@ -1,6 +1,8 @@
 /**
  * Measures how a market differs from its earlier version, for a published folder and a store alike. It takes one plan
- * at a time, and keeps only counts and the rates of the plans that can decide a benchmark.
+ * at a time, and keeps only counts and the rates of the plans that can decide a benchmark. A market is an
+ * organization's plans in one state and year. The benchmark is the premium of the second-cheapest silver plan, on which
+ * tax credits are based.
  */
 import { canonical } from '../../../src/lib/json/canonical.ts';
 import { findHiosIssuerId, toShownId } from '../../../src/plan/id.ts';
@@ -31,7 +33,10 @@ export interface Insurer {
 
 export interface Measures {
   readonly insurers: readonly Insurer[];
-  /** The number of plans in the earlier version, without fictional examples. All variants of a plan count as one. */
+  /**
+   * The number of plans in the earlier version, without fictional examples. All variants of a plan count as one. A
+   * plan's variants are its versions with different cost sharing, each stored under its own ID.
+   */
   readonly planCount: number;
   readonly addedVariants: number;
   readonly hasOnlyExamples: boolean;
@@ -39,7 +44,10 @@ export interface Measures {
   readonly benchmarks: Benchmarks;
   /** The market's declared lists (`crosswalk`, `zipCodes`) that differ, with their lengths. */
   readonly lists: readonly { readonly name: string; readonly before: number; readonly after: number }[];
-  /** The counties that agreed with the landscape file, and now differ from it. Empty if the plans are the same. */
+  /**
+   * The counties that agreed with the landscape file, and now differ from it. Empty if the plans are the same. The
+   * landscape file is the government's list of plans and prices by county.
+   */
   readonly contradicted: readonly string[];
   /** Whether the landscape file confirms a county's new benchmarks. */
   isConfirmed(county: string): boolean;
@@ -80,8 +88,8 @@ export class MarketChange {
     const plan = before ?? after;
     if (plan === undefined) return;
     this.#isChanged ||= before === undefined || after === undefined;
-    // An insurer without a HIOS ID is identified by its name, which may have been corrected. So the earlier name
-    // counts.
+    // An insurer without a federal (HIOS) ID is identified by its name. The earlier version's name is used, so that a
+    // corrected name does not look like a lost insurer.
     const { tallies, has } = this.#openInsurer(plan);
     if (after !== undefined) {
       this.#hasOnlyExamples = false;

@@ -1,4 +1,7 @@
-/** Collects the largest changes of amounts ("moves") for each plan variant that is in both versions of a market. */
+/**
+ * Collects the largest changes of amounts ("moves") for each plan variant that is in both versions of a market. A
+ * plan's variants are its versions with different cost sharing, each stored under its own ID.
+ */
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { countsTowardBenchmark } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -16,7 +19,7 @@ export interface PlanMove extends Move {
 
 /**
  * A change in the expected cost of care must exceed this many cents a year to count as large. The 20% threshold alone
- * is too sensitive: in a Silver 94 plan, that is a single copay.
+ * is too sensitive: in a plan that pays 94% of costs, a single copay can exceed it.
  */
 const farCareCost = 100_00;
 
@@ -25,7 +28,8 @@ function keepLargest<Each extends Move>(
   plan: PlanCard,
   moves: readonly Each[],
 ): void {
-  // An ordinary move from $0 has the largest factor, and must not hide an extreme one.
+  // Looks among the extreme changes first. A harmless change from $0 has an infinite ratio, and would otherwise always
+  // win.
   const largest = findLargest(moves.filter(isExtreme)) ?? findLargest(moves);
   if (largest !== undefined) list.push({ ...largest, planId: plan.kind.standardId });
 }
@@ -33,11 +37,17 @@ function keepLargest<Each extends Move>(
 export class PlanMoves {
   readonly premiums: PlanMove[] = [];
   readonly care: PlanMove[] = [];
-  /** The changes of more than 20% that CMS's landscape file does not confirm. */
+  /**
+   * The changes of more than 20% that CMS's landscape file does not confirm. The landscape file is the government's
+   * list of plans and prices by county.
+   */
   readonly unconfirmed = {
     premiums: [] as PlanMove[],
     care: [] as PlanMove[],
-    /** `departures` and `terms` cover only plans from CMS. An organization designs its own plans as it likes. */
+    /**
+     * `departures` are places or periods in which a plan is no longer sold, and `terms` are changes of copays and the
+     * like. Both cover only plans from the federal files, since an organization may change its own plans freely.
+     */
     departures: [] as PlanMove[],
     terms: [] as (TermMove & PlanMove)[],
     /** The counties in which an unconfirmed change can affect the benchmark for tax credits. */

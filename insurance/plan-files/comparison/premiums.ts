@@ -65,8 +65,9 @@ function listMoves({ former, rates, counties }: Pair): PremiumMove[] {
 }
 
 /**
- * The landscape file has only eight ages, and no tobacco rates. A state's age curve ties the other ages to those (45
- * CFR 147.102(e)), so a premium counts as confirmed if it moves in step with that of the most similar listed household.
+ * Whether a premium changes by about the same factor as that of the most similar household in `listed`, and so counts
+ * as confirmed. The landscape file (the government's list of prices) has only eight ages, and no tobacco rates. But a
+ * state fixes the ratios between the premiums of all ages (45 CFR 147.102(e)).
  */
 function isInStep({ former, rates }: Pair, move: PremiumMove, listed: readonly Household[]): boolean {
   const distance = (other: Household, by: 'oldestAge' | 'size') => Math.abs(other[by] - move.household[by]);
@@ -93,7 +94,10 @@ export function measurePremiums(before: PlanCard, after: PlanCard, evidence: Evi
   return { all, unconfirmed };
 }
 
-/** Returns one lost premium for each place and period that the plan leaves, unless the landscape file omits it, too. */
+/**
+ * Returns one lost premium for each place and period in which the plan is no longer sold. Skips the counties for which
+ * the landscape file confirms that the plan has left.
+ */
 export function listDepartures(before: PlanCard, after: PlanCard, evidence: Evidence): Move[] {
   return before.rates.flatMap((former) => {
     const stays = (county: string) =>

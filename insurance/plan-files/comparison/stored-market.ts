@@ -1,4 +1,7 @@
-/** Compares a market that CMS files list with the stored one, before anything is written. */
+/**
+ * Compares a market that CMS files list with the stored one, before anything is written. A market is an organization's
+ * plans in one state and year. CMS is the federal agency that publishes plan data.
+ */
 import { inGroups } from '../../../src/lib/groups.ts';
 import type { MarketDeclaration } from '../../../src/plan/types.ts';
 import { keepOptional } from '../../rules/rating/declaration.ts';
@@ -45,7 +48,9 @@ export async function measureStoredMarket(market: StoredMarket): Promise<Measure
     Object.assign(next, body);
     if (body.benchmarkPlans !== undefined) next.optionalPlans = keepOptional(declared, body.benchmarkPlans);
   }
-  // The landscape file only confirms amounts here. An import reports its differences after it has stored the plans.
+  // Finds the counties in which the new plans agree with the landscape file, CMS's list of prices by county. Agreement
+  // shows that a large change is real. Disagreements are ignored here, because the import reports them separately at
+  // its end.
   const [comparison] = checkMarkets([{ name, quoted }], landscapes, false).comparisons;
   const counties = comparison?.listCounties('agrees') ?? [];
   return change.measure(declared, { ...next, sources: [{ source: { landscape: 'agrees' }, counties }] });

@@ -28,7 +28,10 @@ const limits = [
   ['outOfPocketLimit', 'familyOutOfPocketLimit'],
 ] as const;
 
-/** A coinsurance above 100% is stored only as its text. */
+/**
+ * Whether a price begins with a percentage of three or more digits. Such a coinsurance is found by its text, because a
+ * value above 100% is not stored as a number.
+ */
 const isOutOfRange = ({ text = '' }: BenefitTerms): boolean => /^\d{3,}(?:\.\d+)?%/.test(text);
 
 /** Returns every change of a term, however small, that `evidence` does not confirm. */

@@ -1,4 +1,7 @@
-/** Translates each column of the landscape file into the quote that should reproduce it. */
+/**
+ * Translates each column of the landscape file into the quote that should reproduce it. The landscape file is the
+ * government's list of plans and prices by county.
+ */
 import type { Variant } from '../../../src/plan/id.ts';
 import { type Household, toHousehold } from '../../rules/rating/household.ts';
 import { squash } from '../../sheets/header.ts';

@@ -1,4 +1,7 @@
-/** Compares each county of a market with the landscape files. */
+/**
+ * Compares each county of a market with the landscape files. A market is an organization's plans in one state and year.
+ * The landscape file is the government's list of plans and prices by county.
+ */
 
 import type { PlanSource } from '../../../src/plan/types.ts';
 import { listRatesIn, type PlanCard } from '../../rules/rating/rate-card.ts';
@@ -12,7 +15,7 @@ import type { QuotedPlan, QuotedPlans } from './quoted-plans.ts';
 export type ValueKind = 'listing' | 'premium' | 'share' | 'limit';
 
 export interface DifferingPlan {
-  /** The plan's ID without its variant suffix. */
+  /** The plan's ID without a suffix such as `-01`. */
   readonly id: string;
   readonly name: string | undefined;
   readonly issuer: string | undefined;
@@ -158,9 +161,9 @@ function sharesRates({ variants }: QuotedPlan): boolean {
 }
 
 /**
- * Whether the file must list a plan in a county. A plan that serves only some of its ZIP codes may be omitted, unless
- * the file omits it everywhere. ZIP prefixes do not count here: they divide a county into rating areas, not service
- * areas.
+ * Whether the file must list a plan in a county. A plan that serves the whole county must be listed. A plan that serves
+ * only some ZIP codes may be omitted, provided that the file lists it in another county. Rates for ZIP prefixes count
+ * as serving the whole county, since prefixes only divide it into price regions.
  */
 function isExpected({ rates }: PlanCard, county: string, isListedElsewhere: boolean): boolean {
   return listRatesIn(rates, county).some(

@@ -1,4 +1,8 @@
-/** Compares the amounts in a row of the landscape file with what a quote in its county would show. */
+/**
+ * Compares the amounts in a row of the landscape file with what a quote in its county would show. The landscape file is
+ * the government's list of plans and prices by county. A plan's variants are its versions with different cost sharing,
+ * each stored under its own ID.
+ */
 
 import { variantLabels } from '../../../src/plan/id.ts';
 import { findHouseholdLimit, findLimits } from '../../rules/care/care-cost.ts';

@@ -11,8 +11,8 @@ import { getOrAdd, readName, readState, requireCounty, toCurrentCodes } from '..
 import { findValueColumns, type ValueColumn } from './columns.ts';
 
 /**
- * Markers in place of an amount: a blank cell or "Not Applicable"; "Included in Medical"; "See Plan Brochure"; an
- * unreadable cell, already reported.
+ * Special values in place of an amount. `unstated`: a blank cell or "Not Applicable." `included`: "Included in
+ * Medical." `elsewhere`: "See Plan Brochure." `unreadable`: a cell that cannot be parsed, and has been reported.
  */
 export const [unstated, included, elsewhere, unreadable] = [-1, -2, -3, -4];
 
@@ -21,7 +21,7 @@ export const wholeShare = 1_000_000;
 
 /** What a row says about a plan, whatever the county. */
 export interface LandscapePlan {
-  /** The plan's ID without its variant suffix. */
+  /** The plan's ID without a suffix such as `-01`. */
   readonly id: string;
   readonly name: string | undefined;
   readonly issuer: string | undefined;
@@ -67,7 +67,10 @@ export class Landscape {
     this.#values = new Int32Array(this.columns.length);
   }
 
-  /** Whether it was cut down to a table of rating areas: no amounts, and one row for each county. */
+  /**
+   * Whether somebody has reduced the file to a map from counties to rating areas (price regions): it has no amounts,
+   * and one row for each county.
+   */
   get hasOnlyAreas(): boolean {
     const counties = [...this.states.values()].flatMap((ofState) => [...ofState.values()]);
     return this.columns.length === 0 && counties.every(({ offers }) => offers.length <= 1);

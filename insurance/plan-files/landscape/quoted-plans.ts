@@ -1,4 +1,8 @@
-/** The plans of a market that a landscape file can list, reduced to the values that it can check. */
+/**
+ * The plans of a market that a landscape file can list, reduced to the values that it can check. The landscape file is
+ * the government's list of plans and prices by county. A plan's variants are its versions with different cost sharing,
+ * each stored under its own ID.
+ */
 import { splitVariant, toShownId, type Variant } from '../../../src/plan/id.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';

@@ -1,4 +1,7 @@
-/** Propagates a file's changes in one variant of a plan to the plan's other variants. */
+/**
+ * Propagates a file's changes in one variant of a plan to the plan's other variants. A plan's variants are its versions
+ * with different cost sharing, each stored under its own ID.
+ */
 
 import type { Plan } from '../../../src/plan/types.ts';
 import type { PlanChange } from '../../rules/checks/plan-change.ts';

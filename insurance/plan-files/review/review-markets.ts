@@ -22,7 +22,10 @@ async function readOthers(
   return (await readEach(others, (id) => store.readCurrent(id))).flatMap((found) => found?.plan ?? []);
 }
 
-/** Declares the stored plans, with the changes, to be the whole market. Returns undefined if it has no silver plan. */
+/**
+ * Builds the request that declares a market (one state and year) complete: the stored plans, after the changes, are all
+ * its plans. Returns undefined if there is no silver plan, since tax credits are based on those.
+ */
 export async function declareComplete(
   store: ReviewStore,
   market: MarketName,

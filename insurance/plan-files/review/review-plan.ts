@@ -1,5 +1,6 @@
 /**
- * Combines the decisions about a plan's variants into one change of the whole plan, and checks it like a manual edit.
+ * Combines the decisions about a plan's variants into one change of the whole plan, and checks it like a manual edit. A
+ * plan's variants are its versions with different cost sharing, each stored under its own ID.
  */
 
 import { count } from '../../../src/lib/count.ts';

@@ -22,9 +22,15 @@ import { type Decided, type ReviewedPlan, type ReviewStore, reviewPlan } from '.
 export interface ReviewOptions extends Pick<StepOptions, 'org' | 'scope' | 'isConfirmed'> {
   readonly stored: ReviewStore;
   readonly rules: Rules;
-  /** The markets to declare complete with the plans that they will then have. */
+  /**
+   * The markets (states and years) to declare complete, which tax credits require. The user thereby confirms that all
+   * their plans will be stored after the import.
+   */
   readonly completes: readonly Omit<MarketName, 'org'>[];
-  /** Called with the number of variants that were read so far. */
+  /**
+   * Called with the number of variants that were read so far. A plan's variants are its versions with different cost
+   * sharing, each stored under its own ID.
+   */
   readonly onProgress: (count: number) => void;
 }
 
@@ -44,11 +50,14 @@ export interface Review {
   /** How many stored plans already match the files. */
   readonly matching: number;
   readonly cells: readonly UnreadableCell[];
-  /** Why nothing can be imported until somebody says whether the files are an extract. */
+  /** Why nothing can be imported until the user says whether the files have a whole market or only a part of it. */
   readonly refusal: string | undefined;
   /** What is missing from the result. */
   readonly gaps: readonly string[];
-  /** Where the plans would differ from the landscape file. */
+  /**
+   * Where the plans would differ from the landscape file. The landscape file is the government's list of plans and
+   * prices by county.
+   */
   readonly differences: readonly Difference[];
   readonly notes: readonly string[];
   /** Warnings about changes that may be unintended. They do not block the import. */

@@ -175,7 +175,7 @@ class Grouping {
   }
 
   finish() {
-    // Merges rows without a year into the same plan's only year.
+    // If a plan ID appears with exactly one year, its rows without a year are assigned to that year.
     const same = new Map<number, number>();
     for (const years of this.#plans.values()) {
       const [bare, [other, ...further]] = [years.get(''), [...years].filter(([year]) => year !== '')];

@@ -1,4 +1,7 @@
-/** Reads rate tables, which have a row for each rating area and period of a plan. */
+/**
+ * Reads rate tables, which have a row for each rating area and period of a plan. A rating area is a region within which
+ * a plan has the same premiums.
+ */
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { stateOfCounty } from '../../places/counties.ts';
 import type { RateList } from '../../rules/document/age-rates.ts';
@@ -30,7 +33,7 @@ export interface TableRates {
   readonly revision: number | undefined;
   /** The location of the plan's first row. */
   readonly place: Place;
-  /** Whether the rates only count if the plan table has the plan. */
+  /** Whether these rates are dropped silently if the accompanying table of plans does not have this plan. */
   readonly isOptional?: boolean;
   readonly change: ChangeRates;
 }

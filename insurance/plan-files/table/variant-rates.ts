@@ -1,4 +1,7 @@
-/** A plan's variants share their rates, so a table's rates for variant 01 apply to all of them. */
+/**
+ * A plan's variants are its versions with different cost sharing, each stored under its own ID. They share their rates,
+ * so a table's rates for the standard variant, 01, apply to all of them.
+ */
 
 import { splitVariant, toObjectId, variantLabels } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -19,8 +22,8 @@ const otherVariants = Object.keys(variantLabels)
   .sort();
 
 /**
- * Returns the rates of a table, with those of each variant 01 passed on to its siblings. Variant 01 comes after them,
- * so that an interrupted import still finds its change.
+ * Returns the rates of a table, with those of each variant 01 copied to the plan's other variants. Variant 01 is listed
+ * last. If the import is interrupted, the next run then still sees that 01 changes, and copies its rates again.
  */
 export async function shareRates(
   table: ReadonlyMap<string, TableRates>,

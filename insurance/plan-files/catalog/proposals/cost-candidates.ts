@@ -15,7 +15,7 @@ import { type Match, matchCost, type Rule } from './match-header.ts';
 import { isAmbiguousAbbreviation, isReadable, listTexts, measure, most } from './values.ts';
 import { hasAny, toWords, type Words } from './words.ts';
 
-/** Words that apply to every part of a header, as `OON` (`out`) does in `OON PCP / Specialist`. */
+/** Words that apply to every part of a header. In `OON PCP / Specialist`, both prices are out of network (`out`). */
 const sharedWords = ['out', 'family', 'drug', 'child'];
 
 const isPrice = (name: string): boolean => findColumn(name)?.kind === 'price';
@@ -59,7 +59,7 @@ function matchList({ title, words }: WordedColumn, services: readonly Rule[]): M
 
 function findWhole(column: WordedColumn, services: readonly Rule[]): Match[] | undefined {
   const { title, words } = column;
-  // CMS has long names for services, which other tables copy.
+  // Also tries the long service names of the federal plan files, which companies copy into their own tables.
   const cmsWords = /^primary care visit to treat/.test(words.join(' '))
     ? without(words, 'treat', 'an', 'injury', 'illness')
     : toWords(title.includes('(') && !title.includes('(e.g.') ? '' : toServiceCode(title));

@@ -64,7 +64,7 @@ function fits(name: string, column: WordedColumn, { notation }: CatalogSheet): b
   if (name === 'market') return isMostly((text) => marketValues.test(text));
   if (name === 'attribute hsaEligible')
     return measureReadable(column, customTypes['yes/no'], notation) >= most;
-  // A plan has only one state.
+  // A plan has only one state, so a column with lists of states cannot fill `state`.
   if (name === 'state' && texts.some((text) => /[;,/|]/.test(text))) return false;
   if (name === 'planYear') return isMostly((text) => /^(?:19|20)/.test(String(readPlanYear(text, notation))));
   const read = findColumn(name)?.read;

@@ -68,10 +68,13 @@ export function askAboutKey(corrected: CorrectedSheet, chosen: ReadonlySet<strin
   ];
 }
 
-/** A key that is unique in this sheet may be repeated in the next, as Medicare's `Plan ID` is under each contract. */
+/**
+ * Asks whether the key needs more columns, although it is unique in this sheet. A later sheet may use the same key for
+ * another plan. For example, Medicare's `Plan ID` is unique only within a contract.
+ */
 function askAboutPartialKey(corrected: CorrectedSheet, keys: readonly Source[]): Question[] {
   const texts = keys.flatMap(({ column }) => listTexts(column));
-  // A HIOS ID is unique nationwide.
+  // A federal (HIOS) plan ID is unique nationwide, so it needs no further column.
   if (texts.every(findHiosState)) return [];
   const headers = listHeaders(keys);
   // Short numbers usually start over for each contract or insurer.
@@ -93,7 +96,10 @@ function askAboutPartialKey(corrected: CorrectedSheet, keys: readonly Source[]):
   return [{ text, headers, answers: choices.map((added) => toKeyAnswer(corrected, added)), ...awaited }];
 }
 
-/** Offers keys that tell the rows of each group apart, unless an out-of-network row would become a plan of its own. */
+/**
+ * Offers keys that tell the rows of each group apart. Offers none if the rows seem to be one plan's values in and out
+ * of network, because a longer key would turn them into two plans.
+ */
 function offerKeys(
   corrected: CorrectedSheet,
   groups: Groups,
@@ -131,7 +137,10 @@ function toKeyAnswer(corrected: CorrectedSheet, added: readonly SheetColumn[]): 
   };
 }
 
-/** Whether a column of texts has prices, such as `20% up to $50`, `10/30/60`, or `412.50`. A name may mention one. */
+/**
+ * Whether a text column has prices, such as `20% up to $50`, `10/30/60`, or `412.50`. A plan's name may mention a
+ * price, so it counts as one only if it begins with `$`.
+ */
 function hasPrices({ column, target }: Source): boolean {
   const texts = listTexts(column);
   if (target.name === 'planName' || target.name === 'validFrom')

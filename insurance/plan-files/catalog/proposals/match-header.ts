@@ -13,7 +13,7 @@ import {
 import { hasAny, toWords, type Words } from './words.ts';
 
 export interface Match {
-  /** One of Planbase's own headers. */
+  /** The plan value that the header matches, such as `deductible`. */
   readonly name: string;
   /** Among columns that match the same `name`, the lowest rank is the most confident match. */
   readonly rank: number;

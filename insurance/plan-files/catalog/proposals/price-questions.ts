@@ -181,7 +181,7 @@ function askWhoPaysCoinsurance(
   all: readonly Prices[],
   chosen: ReadonlySet<string>,
 ): Question[] {
-  // Under Planbase's own headers, coinsurance is always the member's.
+  // Skips columns with the header that an export writes, since their coinsurance is always the member's share.
   const foreign = all.filter(({ column, target }) => column.title !== target.name);
   const inNetwork = foreign.filter(
     ({ target, words }) => target.name.startsWith('benefit ') && !words.includes('member'),
@@ -223,7 +223,7 @@ function askAboutLimit(corrected: CorrectedSheet, prices: Prices): Question[] {
   return [{ text, headers: [header], answers }];
 }
 
-/** Except for preventive care, a coinsurance of 0% usually begins only after the deductible. */
+/** Asks whether the deductible applies to a coinsurance of 0%. It usually does, except for preventive care. */
 function askAboutFullCoverage(corrected: CorrectedSheet, all: readonly Prices[]): Question[] {
   const open = all.filter(({ column, target, shares, take }) => {
     if (target.term !== undefined || /preventive|routine/.test(target.name)) return false;
@@ -244,7 +244,7 @@ function askAboutFullCoverage(corrected: CorrectedSheet, all: readonly Prices[])
   return [{ text, headers, answers, isOptional: true }];
 }
 
-/** A dental sheet may say 100, 80, and 50 without any sign. */
+/** Asks whether bare numbers are dollars or percentages. A dental sheet may write 100, 80, and 50 for percentages. */
 function askAboutUnit(corrected: CorrectedSheet, all: readonly Prices[]): Question[] {
   const open = all.filter(({ target, words, bare, shares, hasDollars }) => {
     const isStated =

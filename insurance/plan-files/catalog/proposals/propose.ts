@@ -70,8 +70,8 @@ export function proposeMeanings(sheet: CatalogSheet, settled: ReadonlyMap<string
 }
 
 /**
- * Maps a column with one of Planbase's own headers to that value, if the column fits it. A company may use a header
- * such as `market` or `revision` for something else.
+ * If a column has a header that Planbase's exports write, proposes its usual meaning. Most such columns must also have
+ * fitting cells, because a company may use a header such as `market` or `revision` for something else.
  */
 function keepOwnHeader(column: WordedColumn, { notation }: CatalogSheet): Candidate[] {
   const { title } = column;
@@ -137,7 +137,10 @@ export function completes(one: Candidate, other: Pick<Candidate, 'column'>, { ro
 
 type Targets = Map<SheetColumn, readonly Target[]>;
 
-/** An ID takes a key and a year. If no column has them, the name and the effective date stand in. */
+/**
+ * Finds columns for the two parts of a plan's ID, its key and its year, if they are not mapped yet. The key falls back
+ * to an unused column titled "Plan," or else to the plan's name. The year falls back to that of the effective date.
+ */
 function completeId(targets: Targets, open: readonly WordedColumn[]): void {
   const fills = (column: SheetColumn, name: string) =>
     targets.get(column)?.some((target) => target.name === name);

@@ -95,7 +95,7 @@ function mayMeanZero(cell: Cell): boolean {
   );
 }
 
-/** `N/A` is a deductible of 0 in one file, and an unknown one in another. A price of `None` may be no charge. */
+/** Asks whether `N/A` or `None` means $0. `N/A` is a deductible of 0 in one file, and an unknown one in another. */
 function askAboutZero(corrected: CorrectedSheet, { column, target, take }: Source): Question[] {
   const isRequired = target.name === 'deductible';
   const isOpen = (cell: Cell) => (isRequired ? mayMeanZero(cell) : /^none$/i.test(textOf(cell)));

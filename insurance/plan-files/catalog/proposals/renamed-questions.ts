@@ -22,7 +22,7 @@ const toRenaming = (label: string, gone: GoneColumn, { header }: SheetColumn): A
   corrections: gone.corrections.map((each) => ({ ...each, header })),
 });
 
-/** A renamed column usually stays in its place. */
+/** Sorts columns by their distance from position `at`, because a renamed column usually stays in its place. */
 const sortByDistance = <Item extends { readonly at: number }>(items: readonly Item[], at: number): Item[] =>
   items.toSorted((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at));
 

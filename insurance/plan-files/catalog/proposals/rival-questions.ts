@@ -169,7 +169,10 @@ function offerOutOfNetwork(corrected: CorrectedSheet, { column: { header }, targ
   ];
 }
 
-/** If the family's amount has a column of its own, `$500/$1,500` is more likely in and out of network. */
+/**
+ * Asks what a pair such as `$500/$1,500` means. It is usually individual/family. But if the family's amount has a
+ * column of its own, the pair is more likely in and out of network.
+ */
 function askAboutPair(corrected: CorrectedSheet, pair: Candidate, costs: readonly Candidate[]): Question[] {
   const {
     column,

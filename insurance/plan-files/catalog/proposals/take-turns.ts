@@ -1,6 +1,7 @@
 /**
- * An answer states a column's whole meaning, and the last one counts. Answers to two questions about one column would
- * therefore undo each other, so only one question at a time offers them.
+ * Before an import, the user answers questions about a sheet's columns. An answer replaces a column's whole mapping, so
+ * a second answer about the same column would undo the first. Only one question at a time may therefore change a
+ * column.
  */
 import type { Answer, Question } from '../review-types.ts';
 import { quote } from './phrasing.ts';
@@ -9,8 +10,8 @@ const listChanged = ({ corrections }: Answer): string[] =>
   corrections.flatMap(({ header, value }) => (value === undefined ? header : []));
 
 /**
- * For each column, keeps the answers that change it only in the first such question. Later questions are still shown,
- * because a command-line import may proceed without any answer.
+ * Removes the answers that change columns from a question if an earlier question can change one of those columns. The
+ * question itself is still shown, because a command-line import may proceed without any answer.
  */
 export function takeTurns(questions: readonly Question[]): Question[] {
   const taken = new Set<string>();

@@ -25,7 +25,10 @@ function namesNetworks(column: SheetColumn): boolean {
   return firstWords.includes('in') && firstWords.includes('out');
 }
 
-/** Completes "plans.csv …" with why no choice of columns can import it. Returns undefined if one can. */
+/**
+ * Returns why the sheet cannot be imported, however its columns are mapped; undefined if it can be. The text continues
+ * a sentence that begins with the file's name.
+ */
 export function explainUnfit(corrected: CorrectedSheet): string | undefined {
   const { table, columns } = corrected.sheet;
   if (hasPlansAsColumns(table))

@@ -48,7 +48,9 @@ function askAboutLastWords(corrected: CorrectedSheet, { column, target }: Source
   return [{ text, headers: [header], answers }];
 }
 
-/** Among pairs for two services, `20% after deductible` is usually meant for both. */
+/**
+ * Asks about a single price in a column of pairs, such as `PCP / Specialist`. It is usually meant for both services.
+ */
 function askAboutSinglePrices(corrected: CorrectedSheet, { column, target }: Source): Question[] {
   if (target.half !== 1 || !target.name.startsWith('benefit ')) return [];
   const { header } = column;
@@ -78,7 +80,10 @@ function askAboutAbbreviation({ column: { header, values }, take }: Source): Que
   return [{ text: `What does ${quote(value)} mean in ${quote(header)}?`, headers: [header], answers }];
 }
 
-/** Where the plan pays the percentages, `$30` may be the member's copay, or all that the plan pays. */
+/**
+ * Asks about dollar amounts in a column whose percentages are the plan's share. There, `$30` may be the member's copay,
+ * or all that the plan pays.
+ */
 export function askAboutDollars(corrected: CorrectedSheet, sources: readonly Source[]): Question[] {
   const asCopays = sources
     .filter(({ target }) => target.share === 'plan pays')
