@@ -36,7 +36,7 @@ interface KeySet {
 const cooldownMs = 5_000;
 /** Time until the next background attempt if the issuer fails. */
 const retryMs = 10_000;
-/** After a failed fetch, requests get the same error for this long instead of fetching again. */
+/** For this long after a failed fetch, a request that would need another fetch gets the same error instead. */
 const minRetryMs = 1_000;
 
 /**

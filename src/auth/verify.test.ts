@@ -109,7 +109,7 @@ describe('a valid token', () => {
   });
 
   test('is evicted and rejected once it expires', async () => {
-    // The token expires before its cache entry does.
+    // The token's ten minutes end before the cache's `lifetimeMs` does.
     cache = new TokenCache({ ...limits, lifetimeMs: 3_600_000 });
     authenticate = make({}, cache);
     const header = `Bearer ${await issuer.sign({ exp: nowS() + 600 })}`;

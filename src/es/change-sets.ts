@@ -2,7 +2,10 @@ import type { Search } from './client.ts';
 import { changeSetField, type RevisionFilter, toQuery } from './history-index.ts';
 import { type Page, type PageBounds, readHits } from './pages.ts';
 
-/** A summary of a change set: the writes of one save, transaction, or import, which are listed and undone together. */
+/**
+ * A summary of a change set: writes that share an ID, such as those of one transaction or import, so that they can be
+ * listed and undone together.
+ */
 export interface ChangeSet {
   readonly id: string;
   readonly org: string;

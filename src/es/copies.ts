@@ -35,9 +35,9 @@ export async function isLost(search: Search, index: string): Promise<boolean> {
 }
 
 /**
- * Removes an index's replicas to speed up writes, and marks it as `isFilling` until `addCopies` is called. Returns
- * false, and changes nothing, if it has no replicas, if some are missing because a node is down, or if Elasticsearch
- * adjusts their number.
+ * Removes an index's replicas to speed up writes, and marks it as `isFilling` until `addCopies` has restored them.
+ * Returns false, and changes nothing, if it has no replicas, if some are missing because a node is down, or if
+ * Elasticsearch adjusts their number.
  */
 export async function dropCopies(search: Search, index: string): Promise<boolean> {
   const { [index]: found } = await search.indices.get({ index });

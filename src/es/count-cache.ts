@@ -7,8 +7,8 @@ const maxKeyCharacters = 40_000;
 const maxAgeMs = 10_000;
 
 /**
- * Caches the document counts of `countOrRecall`. Each owner (an organization or user) has a separate cache, so that its
- * searches evict only its own counts.
+ * Caches the document counts of `countOrRecall`. Each owner (usually an organization: see `chargedTo`) has a separate
+ * cache, so that its searches evict only its own counts.
  */
 export class CountCache {
   readonly #byOwner = new LRUCache<string, LRUCache<string, number>>({

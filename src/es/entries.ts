@@ -77,8 +77,8 @@ function toValueType(value: FieldValue): ValueType {
 }
 
 /**
- * Whether a value is indexed for full-text search. Decimals and dates are not, because the analyzer would split them,
- * and "4.5" would then match "5.4".
+ * Whether a value is a text that is indexed for full-text search. Decimals and dates are not, because the analyzer
+ * would split them, and a search for "5" would then find "4.5".
  */
 export const hasWords = (value: FieldValue): boolean =>
   typeof value === 'string' && !isDate(value) && (isDigits(value) || readNumber(value) === undefined);

@@ -1,6 +1,6 @@
 /**
  * Properties with `x-index` in `openapi.yaml` become fields or child documents. A "part" is any other stored property
- * of a plan. Its schema decides how it is indexed:
+ * of a plan or of its children. Its schema decides how it is indexed:
  *
  *     a value, or an object of values   fields of its owner's document       ehbShare, limit
  *     a list of objects                 a nested document for each item      otherTiers, premiums

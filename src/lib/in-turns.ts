@@ -4,7 +4,7 @@ import { Failure } from './failure.ts';
 
 const turnMs = 3;
 
-/** All calculations of the process wait in this one queue, so ten of them delay a request no more than one does. */
+/** All callers of `nextTurn` wait in this one queue, so ten calculations delay a request no more than one does. */
 let line: Promise<void> = Promise.resolve();
 
 /**

@@ -9,8 +9,8 @@ const requestMs = 5;
 const toSurcharge = (ms: number): number => Math.max(Math.round(ms / requestMs) - 1, 0);
 
 /**
- * The surcharge for each time that a request must load insurance data into memory. A county's plans take longest to
- * load, and other data far less.
+ * The surcharge for each part of an organization's insurance data that a request must load because it is not in memory.
+ * A county's plans take longest to load, and other parts far less.
  */
 export const loadSurcharge = 10;
 

@@ -51,7 +51,10 @@ export function measureProjection(
       size.observe(count);
       writing.observe(seconds);
     },
-    /** Records how long it took to refresh the index and mark the written changes as done, including retries. */
+    /**
+     * Records how long it took to mark written changes as done. For the search index, that includes the refresh before
+     * it, and any retries.
+     */
     recordRefresh: (seconds: number) => refreshing.observe(seconds),
     /** Records the lag of changes that have become visible, given their revisions in decimal digits. */
     recordVisible(revisions: readonly string[]) {

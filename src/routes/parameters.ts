@@ -71,8 +71,8 @@ export function readParameters(
 const noTexts: ReadonlyMap<string, readonly string[]> = new Map();
 
 /**
- * The most unknown or malformed query parameters to report. A URL can have thousands, and an answer that listed all
- * would be many times as long as the request.
+ * The most unknown query parameters to report, and likewise the most with an invalid percent-encoding. A URL can have
+ * thousands, and an answer that listed all would be many times as long as the request.
  */
 const maxQueryFaults = 20;
 

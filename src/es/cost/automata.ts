@@ -3,7 +3,7 @@
  * for each range of bytes that the pattern tells apart. The factors are fitted to `ramBytesUsed` of Lucene 8.11.
  */
 
-/** Lucene's limit on the states of an automaton, beyond which counting can stop. */
+/** Counting can stop here, because Lucene gives up on a pattern before its automaton has this many states. */
 const maxStates = 10_000;
 
 const baseBytes = 3_000;

@@ -24,8 +24,8 @@ export const workBytes = { term: 1_000, join: 30_000, scan: 50_000 };
 /** With this rewrite, a fuzzy word becomes a clause for each similar word in the index. See `fast-typos.ts`. */
 export const expandingRewrite = 'constant_score_boolean';
 /**
- * The maximum number of similar words to which Elasticsearch 7 expands a fuzzy word. Later versions limit the clauses
- * of a whole search instead, to fit their heap.
+ * Elasticsearch 7 fails a search if one fuzzy word expands to more similar words than this. Later versions limit the
+ * clauses of a whole search instead, to fit their heap.
  */
 const maxSimilarWords = 1_024;
 

@@ -34,8 +34,8 @@ export interface Searcher {
   /** Cancels the search in Elasticsearch. */
   readonly signal: AbortSignal;
   /**
-   * Whether the search reads a point in time that was opened earlier. A trial search (`trial-search.ts`) cannot measure
-   * such a search, because it reads the live index, from which plans may have been deleted since.
+   * Whether the search reads a point in time whose ID the client holds. A trial search (`trial-search.ts`) cannot
+   * measure such a search, because the trial reads the live index, from which plans may have been deleted since.
    */
   readonly readsOldSnapshot?: boolean | undefined;
 }

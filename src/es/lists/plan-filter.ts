@@ -46,8 +46,8 @@ export interface PlanFilter extends ServiceFilter {
   /** A day on which the plan is valid, as yyyy-MM-dd. */
   readonly validOn?: string | undefined;
   /**
-   * Both are lists of plan IDs. `county` has the plans that are sold where the caller lives, and `premiumMax` has those
-   * among them whose premium is within the caller's limit.
+   * Both are lists of plan IDs. `county` has the plans that are sold at the place that the request names, and
+   * `premiumMax` has those among them whose premium is within the request's limit.
    */
   readonly county?: readonly string[] | undefined;
   readonly premiumMax?: readonly string[] | undefined;

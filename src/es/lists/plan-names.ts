@@ -8,7 +8,8 @@ import type { EarlierIndex } from './earlier-index.ts';
 const maxId = 128;
 
 /**
- * Only this many words are also tried joined with their neighbors, as in "bluecross". Each combination costs a clause.
+ * How many of a text's first words are also tried joined with their neighbors, as in "bluecross". Each combination
+ * costs a clause, so later words match only on their own.
  */
 const maxJoiningWords = 32;
 const maxJoinedLetters = 64;

@@ -19,7 +19,7 @@ export interface PlanSummary extends ServicePrice {
   readonly planYear?: number;
   readonly state?: string;
   readonly metalLevel?: string;
-  /** Each of these two amounts is present if the list is sorted by it. */
+  /** Each of these two amounts is present if the list is sorted by it, and the plan states it. */
   readonly deductible?: number;
   readonly outOfPocketLimit?: number;
   /** What the plan costs the household in the request, in dollars. */

@@ -10,7 +10,7 @@ import { readEarlierIndex } from './earlier-index.ts';
 import { listWantedWords, planHas } from './plan-names.ts';
 import { listCorrectable, maxTypos, respell } from './spelling.ts';
 
-/** The most words to correct in one text, because each costs a scan of the index's term dictionary. */
+/** A text with more mistyped words is not corrected, because each costs a walk through the index's term dictionary. */
 const maxMistyped = 4;
 const maxCandidates = 5;
 

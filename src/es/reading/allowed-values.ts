@@ -1,6 +1,6 @@
 /**
- * A list's filters cannot exclude a value. So a negation or a bound in a search text, such as "not gold", becomes a
- * filter for all remaining values.
+ * A list's filters cannot exclude a value. So a negation such as "not gold", or a bound on metal levels or years such
+ * as "before 2027", becomes a filter for all remaining values.
  */
 import { maxSpellings } from '../lists/facets.ts';
 import { toLabelTest } from '../lists/labels.ts';
@@ -17,7 +17,7 @@ import {
  */
 const maxValues = 32;
 
-/** Whether a parsed phrase has more than the 32 filter values that a response can list. */
+/** Whether a parsed phrase gives one filter, other than `issuer`, more than the 32 values that a response can list. */
 export const hasTooManyValues = (meaning: Meaning): boolean =>
   listedFilters.some((name) => name !== 'issuer' && (readValues(meaning, name)?.length ?? 0) > maxValues);
 

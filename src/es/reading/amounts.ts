@@ -31,11 +31,17 @@ const pattern = [
   '(?:no|without|without a) deductible',
 ].join('|');
 
-/** Whether the text mentions prices. A bare amount may then be a premium, which cannot be filtered without an age. */
+/**
+ * Whether the text mentions prices. An amount that does not say what it is for may then be a premium, which cannot be
+ * filtered without an age.
+ */
 export const speaksOfPrices = (keys: readonly string[]): boolean =>
   matchRuns(keys, '(?:premium|price|cost|rate)s?|month|monthly|mo|budget').length > 0;
 
-/** A bare amount above this counts as a deductible, because few monthly premiums are higher. */
+/**
+ * A bound or range that does not say what it is for, such as "under $2,000", counts as a deductible if its amounts
+ * exceed this and the text mentions no prices. Few monthly premiums are higher.
+ */
 const maxPremium = 999;
 
 export function findAmounts(keys: readonly string[]): Meaning[] {

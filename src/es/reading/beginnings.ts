@@ -6,7 +6,7 @@ import { fold } from '../lists/clauses.ts';
 import { emptyWords, negation } from './everyday-words.ts';
 import { matchRuns, toParts, type Vocabulary, type Word } from './phrase.ts';
 
-/** Returns the words of each name that the text may be the beginning of. */
+/** Returns the words of each name that resembles the text: a plan's name after its insurer's, or a service's name. */
 export const listNames = ({ nearest, serviceNames = [] }: Vocabulary): string[][] =>
   [...nearest.map(({ issuer, planName }) => `${issuer} ${planName}`), ...serviceNames].map(toParts);
 
@@ -16,7 +16,7 @@ const begins = ({ typed }: Word, part = ''): boolean => part.startsWith(fold(typ
 export const beginsWord = (word: Word | undefined, names: readonly string[][]): boolean =>
   word !== undefined && names.some((parts) => parts.some((part) => begins(word, part)));
 
-/** Whether the word is a "nor" that continues no negation, and begins a name such as "North". */
+/** Whether the word is a "nor" that has no negation anywhere before it, and that begins a name such as "North". */
 export function isNorOfName(words: readonly Word[], at: number, vocabulary: Vocabulary): boolean {
   if (words[at]?.key !== 'nor') return false;
   const earlierKeys = words.slice(0, at).map(({ key }) => key);

@@ -52,7 +52,7 @@ const assumed = ['Individual', 'variant:01'];
 
 export const factAttributes = facts.flatMap(([, filter, value]) => (filter === 'attribute' ? [value] : []));
 
-/** Matches the years 2010 to 2049. Numbers such as 2000 and 2050 are read as deductibles. */
+/** Matches the years 2010 to 2049. It leaves out 2000 and 2050, which are more likely deductibles. */
 export const year = String.raw`20[1-4]\d`;
 
 /**

@@ -18,7 +18,10 @@ import {
 const linkingWords =
   /^(?:an?|any|be|by|for|from|in|includ(?:e|ing)|need|of|offered|on|show|sold|the|want|with)$/;
 
-/** A sign and "non" apply only to the word that they are attached to. */
+/**
+ * Whether a negation is a sign or "non", as in `-hmo`. It then covers only the next filter, and others of the same kind
+ * that are joined to it by `/`, `&`, or a vertical bar.
+ */
 const isPrefix = (word: Word | undefined): boolean => /^(?:non$|\P{L})/iu.test(word?.typed ?? '');
 
 /** Finds negated filters. Skips a negation if it is unclear which words it covers, or if no filter can express it. */

@@ -20,8 +20,8 @@ export type FindCounties = (words: readonly string[]) => readonly NamedCounty[];
 
 const maxNameWords = 5;
 /**
- * A city with this many ZIP codes is recognized even outside the states of the caller's plans. So Houston means the one
- * in Texas, even to an organization that sells only in Houston, Alaska.
+ * A city with at least this many ZIP codes is recognized even outside the states of the caller's plans. So unless the
+ * text names a state, Houston means the one in Texas, even to an organization that sells only in Houston, Alaska.
  */
 const famousSize = 60;
 

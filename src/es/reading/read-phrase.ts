@@ -1,8 +1,11 @@
 /**
- * Reads a text from a search box as filters and a name. Each finder proposes meanings for runs of words, and where they
- * overlap, the longest wins: "Utah County" and "University of Utah" over "Utah". An unrecognized word is searched for
- * in names. If it were dropped, nonsense would find every plan. If a word such as "not" or "under" becomes part of no
- * filter, the text finds nothing at all. Ignoring that word could return the opposite of what was asked for.
+ * Reads a text from a search box as filters and a name. Functions such as `findPlaces` propose meanings for runs
+ * (sequences of consecutive words). Where those overlap, the longest wins: "Utah County" and "University of Utah" over
+ * "Utah".
+ *
+ * An unrecognized word is searched for in names. If it were dropped, nonsense would find every plan. If a text of
+ * several words has one such as "not" or "under" that belongs to neither a filter nor a known name, the result has
+ * `findsNothing`. Ignoring that word could return the opposite of what was asked for.
  */
 
 import { applyAllowed } from './allowed-values.ts';
@@ -128,8 +131,9 @@ function combine(known: Conditions, added: Conditions, listsSeveral: boolean): C
 }
 
 /**
- * Reads a leftover number as a deductible, unless a plan's name has it. Brokers say "Heron Silver 5000" even if that
- * insurer's names have no deductibles.
+ * Reads a round number as a deductible, because brokers say "Heron Silver 5000" even if that insurer's names have no
+ * deductibles. The number must be the only word left to search for, and not be in the name of a similar plan. The text
+ * must name an insurer or a metal level, and neither a price nor another deductible.
  */
 function guessDeductible(meanings: Meaning[], conditions: Conditions, { nearest }: Vocabulary): Meaning[] {
   const { issuer, metalLevel, deductibleMin, deductibleMax } = conditions;
@@ -159,7 +163,8 @@ const toTyped = (words: readonly Word[], { start, end }: Run): string =>
     .join(' ');
 
 /**
- * Returns the text without a run, and without the linking words before it. A leftover "in" would be read as Indiana.
+ * Returns the text without a run, and without the linking words before it. An "in" that was left at the end would be
+ * read as Indiana.
  */
 function remove(text: string, words: readonly Word[], { start, end }: Run): string {
   const first =

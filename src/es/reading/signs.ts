@@ -5,7 +5,10 @@ import { year } from './facts.ts';
 import { matchRuns, toWords, type Vocabulary, type Word } from './phrase.ts';
 import { level } from './spans.ts';
 
-/** Returns the words of a text, with a word for each such sign, unless a plan's name has the sign in the same place. */
+/**
+ * Splits a text into words, and adds a word for each meaningful sign: `-hmo` becomes "not" and "hmo". A sign after a
+ * word is skipped if a plan's name has it in the same place.
+ */
 export function toWordsWithSigns(text: string, { nearest }: Vocabulary): Word[] {
   const words = toWords(text);
   const names = nearest.map(({ planName }) => fold(planName));

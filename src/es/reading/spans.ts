@@ -29,7 +29,8 @@ interface Bound {
 const noAmountFollows = String.raw`(?! ${amount}(?!\S))`;
 /**
  * Things that "lower" or "better" can describe instead of a metal level. "Gold and lower premiums" asks for gold plans
- * with low premiums. But "gold and lower, deductible under 500" asks for the levels up to gold.
+ * with low premiums. But if an amount follows, as in "gold and lower, deductible under 500", the text asks for the
+ * levels up to gold.
  */
 const wished =
   '(?:cost|price|premium|rate|deductible|copay|benefit|network)s?|priced|monthly|out of pocket|oop|coverage';

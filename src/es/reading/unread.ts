@@ -29,7 +29,10 @@ const comparatives = [
 const toPair = (keys: readonly string[], { start, end }: Run): readonly string[] =>
   keys.slice(start, end + 1);
 
-/** Returns each operator or comparative with the next word, to ask whether a service has them in its name. */
+/**
+ * Pairs each operator or comparative that is typed in letters with the next word, as in `non preferred`.
+ * `findVocabulary` asks whether a service has the pair in its name.
+ */
 export function listPairs(words: readonly Word[]): string[] {
   const keys = words.map(({ key }) => key);
   return findSpelledOut(words)
@@ -38,8 +41,8 @@ export function listPairs(words: readonly Word[]): string[] {
 }
 
 /**
- * Returns each operator or comparative with its neighbor, as typed, to ask for the names that they may be the beginning
- * of.
+ * Pairs each operator or comparative that is typed in letters with its neighbor, both as typed. `findVocabulary` looks
+ * for names that complete the pair, as "North Star" completes `nor sta`.
  */
 export const listPossibleBeginnings = (words: readonly Word[]): string[][] =>
   findSpelledOut(words)
