@@ -12,9 +12,9 @@ const maxLinks = 50;
 /**
  * Reads the revision that a plan had at a time, if any, or returns a 404 problem if that cannot be known.
  *
- * Each revision links to the one that it replaced (`base`), but a deletion breaks that chain. So this searches the
- * history first, and then checks that the links from the next revision, or else from the current one, lead back to the
- * result. Throws `Failure`.
+ * Since 1.2.0, a revision links to the one that it replaced (`base`), but a deletion breaks that chain. So this
+ * searches the history first, and then checks that the links from the next revision, or else from the current one, lead
+ * back to the result. Throws `Failure`.
  */
 export async function findAsOf(
   context: Context,

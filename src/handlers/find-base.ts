@@ -13,9 +13,9 @@ import { findEarlier, findRevision } from './revisions.ts';
 export type FoundBase = { readonly base: HistoryDocument | undefined } | ReturnType<typeof refuse>;
 
 /**
- * Reads the revision that `later` replaced, or returns a 404 problem. If Redis has lost a revision, recovery writes it
- * again under a new number (`copyOf` names the original). For such a copy, this returns the original's base. Throws
- * `Failure`.
+ * Reads the revision that `later` replaced, or returns a 404 problem. If Redis has lost a revision, the command
+ * `recover` can write it again under a new number (`copyOf` names the original). For such a copy, this returns the
+ * original's base. Throws `Failure`.
  */
 export async function findBase(
   context: Context,

@@ -27,7 +27,7 @@ type UsedFields = { readonly [Group in FieldGroup]?: ReadonlySet<string> };
 
 /**
  * Before a read, Redis is asked whether the index is complete. That check is skipped if another read has made it within
- * this time.
+ * this time, and found no refill. The check after the read is never skipped.
  */
 const recentMs = 100;
 
@@ -88,7 +88,10 @@ export class IndexRead {
     for (const group of unchecked) this.#reliedOn.add(group);
   }
 
-  /** Returns the index fields to search for custom values: the current ones, unless 1.5.0 has built the index. */
+  /**
+   * Returns the index fields to search for custom values: the current ones, unless some plan was indexed by 1.5.0 or
+   * earlier.
+   */
   async chooseForms(): Promise<EntryForms> {
     if (this.#forms !== undefined) return this.#forms;
     const { snapshot, bounds } = this.#scope;

@@ -1,7 +1,7 @@
 /**
  * Object IDs are unique across all organizations. Imports generate predictable IDs, such as `ORG:ID:YEAR`, which
- * another organization could take first. So those IDs are reserved for ORG. With the setting `REQUIRE_ORG_PREFIX`,
- * every new ID must begin with its organization.
+ * another organization could take first. So those IDs are reserved for ORG if they begin with a domain name or contain
+ * a federal (HIOS) plan ID. With the setting `REQUIRE_ORG_PREFIX`, every new ID must begin with its organization.
  *
  * A refusal depends only on the request and the caller's own plan, so it reveals nothing about what other organizations
  * store.

@@ -33,8 +33,9 @@ export interface WriteRules {
   /** Removes from `after` each benefit's `text`, such as "$20 copay", that still states an old price. */
   dropOutdatedTexts(before: Plan, after: Plan): void;
   /**
-   * Lists the markets (a state and plan year) that a write moves a plan into or out of. `before` is undefined for a new
-   * plan, and `after` for a deleted one.
+   * Lists the markets (a state and plan year) that a write moves a plan into or out of. Losing a county also counts as
+   * moving out. Only real plans that can affect the benchmark premium for tax credits have moves. `before` is undefined
+   * for a new plan, and `after` for a deleted one.
    */
   listMarketMoves(objectId: string, before: Plan | undefined, after: Plan | undefined): MarketMove[];
   /**

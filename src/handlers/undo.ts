@@ -10,7 +10,7 @@ import { toResult } from './change-plan.ts';
 /**
  * Applies the inverse of a revision's change to the current plan.
  *
- * Other writes may not add object IDs that are reserved for another organization (`reserved-ids.ts`). An undo skips
+ * Other writes are checked for object IDs that are reserved for another organization (`reserved-ids.ts`). An undo skips
  * that check, because it only restores IDs that the plan has had before.
  *
  * @param before the plan before that revision

@@ -32,7 +32,7 @@ export interface Words {
   readonly operator: 'or' | 'and';
   /** Returns how many words must match. Set if the operator is `or` and the clause has `minimum_should_match`. */
   readonly countRequired?: CountRequired | undefined;
-  /** Whether the clause is scored rather than a filter, and so may be simplified (`simplifications.ts`). */
+  /** Whether the clause is scored rather than a filter. Filters allow fewer of the steps in `simplifications.ts`. */
   readonly isScored?: boolean | undefined;
   readonly slop?: Json | undefined;
   /** `fuzziness` and `prefix_length`, if typos are allowed. */
@@ -41,7 +41,10 @@ export interface Words {
 
 export type SearchField = (words: Words, field: SearchedField) => JsonObject;
 
-/** The fields that hold IDs, which are always compared case-sensitively. */
+/**
+ * The fields that hold IDs, which full-text clauses compare exactly, because IDs that differ in case name different
+ * things.
+ */
 const identifiers = ['_id', '_org', tree.id];
 
 /** Chooses the comparison that people expect from Elasticsearch's default mapping, where only `.keyword` is exact. */

@@ -16,7 +16,7 @@ const words = {
 
 const days = { time_zone: ['UTC', 'Z', '+00:00'] } as const;
 
-// `version` can have any value, because every hit includes `_version`.
+// `version` can have any value, because top-level hits include `_version` either way. Inner hits never do.
 const hits = {
   explain: [false],
   seq_no_primary_term: [false],

@@ -1,7 +1,8 @@
 /**
  * Caches the counts behind warnings such as "no plan has this custom field." Counting takes an extra request to
  * Elasticsearch, while asking Redis whether the caller's plans have changed is cheap. A count is cached only if all
- * earlier writes were already searchable. It then stays valid until the next write to those plans.
+ * earlier writes were already searchable. It is then reused until those plans or the index change, but for at most ten
+ * seconds (`es/count-cache.ts`).
  */
 import type { Query } from '../../es/client.ts';
 import { countEach, type PageBounds } from '../../es/pages.ts';

@@ -4,9 +4,9 @@ import type { Reservation, SharedLimit } from '../../limits/shared-limit.ts';
 const mebibyte = 2 ** 20;
 
 /**
- * Size limits for the plans that a response reads, and for its text. The limit for plans is the same as in
- * `GET /v1/plans?include=plan`, so twenty hits always fit. The text may be longer, because inner hits and highlights
- * repeat parts of the plans.
+ * Size limits for the plans that a response reads, and for its text. The limit for plans leaves room for twenty plans
+ * of 1 MiB, as many as a page of `GET /v1/plans?include=plan` can have. The text may be longer, because inner hits and
+ * highlights repeat parts of the plans.
  */
 const maxBytes = { plans: 20 * mebibyte, text: 30 * mebibyte };
 

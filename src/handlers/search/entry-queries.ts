@@ -26,7 +26,10 @@ export interface EntryPlace {
   readonly isInEntry?: boolean | undefined;
 }
 
-/** The kinds of clauses that compare the whole value of a key in `attributes`, rather than its words. */
+/**
+ * The kinds of clauses that test a key in `attributes` for equality. `match` is among them, because attributes are not
+ * indexed as words.
+ */
 const equalityKinds: readonly EntryKind[] = ['term', 'terms', 'match'];
 
 /**

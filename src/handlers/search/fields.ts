@@ -75,8 +75,8 @@ export function toIndexed(name: string): { readonly field: string; readonly pref
 export const readType = (field: string): FieldType => resolvePath(field).type;
 
 /**
- * Returns the type of any name that a client has written: `any` for a custom field or an attribute, and undefined if it
- * is unknown.
+ * Returns the type of any name that a client has written: `any` for a key of a map, such as `custom.starRating`, and
+ * undefined if it is unknown.
  */
 export function findType(name: string): FieldType | 'any' | undefined {
   const path = findPath(name);

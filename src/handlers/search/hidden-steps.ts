@@ -18,7 +18,10 @@ export const toSentName = (name: string): string => `named_${name}`;
 export interface StepPlace extends AggregationPlace {
   /** Maximum number of buckets that contain the aggregation. */
   readonly within: number;
-  /** Whether the enclosing bucket holds the nested documents of a custom field, which `reverse_nested` must leave. */
+  /**
+   * Whether the enclosing bucket holds the nested documents of a map's key, such as `custom.starRating`, which
+   * `reverse_nested` must leave.
+   */
   readonly isInEntries?: boolean;
 }
 

@@ -52,7 +52,8 @@ export function followPaths(
       relation: relation ?? place.relation ?? tree.relation,
     };
     const query = toIndexedLeaf(compilation, part, compileLeaf(part), end);
-    // The plan's own cost shares are copied into its document, so a filter on them does not count as a join.
+    // The amounts in `planCostShares` are copied into the plan's document, so an unscored comparison with one of them
+    // does not count as a join.
     const isOwnFilter =
       findOwnAmount(written) !== undefined && !part.exists && chooseScoreMode(query) === 'none';
     if (compilation.isPlanSearch && !isOwnFilter) compilation.use('joins', place.at, steps.length);

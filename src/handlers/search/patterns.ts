@@ -25,7 +25,8 @@ export function toWildcard(
   at: string,
 ): Query {
   const { value, case_insensitive = false, boost = 1 } = options;
-  // A pattern such as `dent*` is as cheap to compile as a `prefix`, so it does not count toward `patternBytes`.
+  // A pattern such as `dent*` is as cheap to compile as a `prefix`, so at `/v1/elastic` it does not count toward
+  // `patternBytes`.
   const isBeginning = compilation.isPlanSearch && /^[^*?]+\*$/.test(value);
   checkPattern(compilation, value, at, 1, isBeginning);
   // After a `*`, each `?` can double the states of Lucene's automaton.

@@ -89,7 +89,8 @@ function needsOnlyPlanHits(
 /**
  * Collects warnings (advice) about probable mistakes. A part of a search is misplaced if it does not apply to the
  * objects in its position, such as a benefit's field on plans. That is normally only a warning, because earlier
- * releases accepted it. It is an error if the search uses paths such as `benefits.copay`, or comes from `/v1/elastic`.
+ * releases accepted it. It is an error if the search uses a path such as `benefits.copay` outside of any join, or comes
+ * from `/v1/elastic`.
  */
 function advise(compilation: Compilation, request: SearchInput): void {
   const { query = { match_all: {} } } = request;

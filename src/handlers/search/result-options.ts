@@ -110,7 +110,10 @@ function checkCriterion(
   } else if (field === findOwnAmount(name)) compilation.fieldsSince14.add(name);
 }
 
-/** Returns a value as Elasticsearch sorts it, for `search_after`. Only custom fields and attributes need converting. */
+/**
+ * Returns a value as Elasticsearch sorts it, for `search_after`. Only the values in maps, such as `custom` and
+ * `attributes`, need converting.
+ */
 export const toSortKey = (name: string, value: FieldValue, { toKey }: EntryForms): FieldValue =>
   findPath(name)?.entry === undefined ? value : toKey(value);
 

@@ -95,7 +95,7 @@ function toInnerHits(
   );
 }
 
-/** Fills in the `_score` of a sorted inner hit, which Elasticsearch returns only among its sort values. */
+/** Fills in the `_score` of an inner hit that is sorted by score. Elasticsearch returns it only as a sort value. */
 export function withScore(hit: RawHit, { sort = ['_score'] }: Pick<InnerHits, 'sort'>): RawHit {
   const score = hit.sort?.[sort.findIndex((criterion) => readCriterion(criterion)[0] === '_score')];
   return typeof score === 'number' ? { ...hit, _score: score } : hit;

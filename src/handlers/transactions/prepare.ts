@@ -32,7 +32,10 @@ export interface Preparation {
 export interface Prepared {
   /** One result for each requested write, in order. */
   readonly results: readonly (TransactionWrite | Refusal)[];
-  /** The plans that enter or leave a market (a state and plan year). Empty without `updatesBenchmark`. */
+  /**
+   * The plans that enter or leave a market (a state and plan year), if they can affect its benchmark premium for tax
+   * credits. Empty without `updatesBenchmark`.
+   */
   readonly moves: readonly MarketMove[];
 }
 
