@@ -1,7 +1,7 @@
 /**
  * Decides which version of each market (a state and year) a folder gets. One market at a time is built in memory and
- * compared with its published version. A market that would get worse is "held": the published version stays, and the
- * new one is not written.
+ * compared with its published version. Without `removeMissing`, a market that would get worse is "held": the published
+ * version stays, and the new one is not written.
  */
 
 import type { Folder } from '../../insurance/published/folder.ts';

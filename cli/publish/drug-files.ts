@@ -38,8 +38,9 @@ export class DrugFiles {
   }
 
   /**
-   * Writes the drug names, and returns their file name. Real names that are already published are kept if this run has
-   * no names, or only the fictional examples. The exception is publishing a whole store with --remove-missing.
+   * Writes the drug names, and returns their file name. Real names that are already published are kept if `setNames`
+   * was not called, or got only the fictional examples. The exception is publishing a whole store with
+   * --remove-missing, provided that no market's update is held back (`isHeld`).
    */
   async writeNames(
     files: DataFiles,

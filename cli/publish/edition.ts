@@ -120,7 +120,7 @@ export class Edition {
   /**
    * Writes the files of one market, and returns its entry for the table of contents.
    * @param kept the published entry. If this edition has plans for the market, only the entry's crosswalk, ZIP codes,
-   *   and drug lists are reused
+   *   and drug lists are reused, and its landscape check if `keepCheck` allows that
    */
   async writeEntry(files: DataFiles, name: MarketName, kept: MarketEntry | undefined): Promise<MarketEntry> {
     const { crosswalk, zipCodes, ...declared } = { ...this.#declared.get(toKey(name)) };

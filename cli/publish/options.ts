@@ -18,7 +18,10 @@ export interface PublishOptions {
   readonly retire?: readonly MarketName[] | undefined;
   /** Published markets whose sources could not be read, and why. They are reported as `held` (not updated). */
   readonly unread?: readonly (MarketName & { readonly reason: string })[] | undefined;
-  /** Whether this run has all plans, as when it publishes a store. Published markets that it lacks are then removed. */
+  /**
+   * Whether this run has all plans, as when it publishes a store. Published markets that it lacks are then removed, but
+   * one with real plans is held unless `removeMissing` is set.
+   */
   readonly isEverything?: boolean | undefined;
   /** The day on which the sources were last checked. Without it, the manifest keeps its current value. */
   readonly checked?: Manifest['checked'];

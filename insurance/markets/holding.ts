@@ -150,7 +150,10 @@ export class Holding {
     this.#keptBytes += this.#watchers.apply(change, formerPlaces);
   }
 
-  /** Evicts one entry or, if there is none, the cache of unindexed plans. Returns whether that has freed anything. */
+  /**
+   * Evicts one entry. If there is none, and no load is under way, it drops the cache of plans that the search index may
+   * lack, which only loads need. Returns whether that has freed anything.
+   */
   evict(): boolean {
     const key = findLeastNeeded(this.#kept);
     if (key !== undefined) this.#drop(key);

@@ -70,7 +70,7 @@ export type DrugIndex = Readonly<Record<string, FileName<DrugLists>>>;
 export interface MarketIndex {
   readonly benchmarkPlans: BenchmarkPlans;
   readonly sources?: NonNullable<MarketDeclaration['sources']>;
-  /** The IDs of the benchmark plans that are declared without counties and have rates somewhere. */
+  /** The IDs in `benchmarkPlans` that are declared without counties, and whose plans have rates somewhere. */
   readonly soldPlans: readonly string[];
   readonly counties: Readonly<Record<string, FileName<CountyFile>>>;
   readonly plans: FileName<PlanList>;

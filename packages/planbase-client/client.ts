@@ -75,8 +75,8 @@ export class Planbase {
   }
 
   /**
-   * Returns a client whose writes form one change set: a group that the history shows, and can undo, together. That
-   * client's reads and searches see its writes.
+   * Returns a client whose writes form one change set: a group that is shown together in the history, and can be undone
+   * together. That client's reads and searches see its writes.
    */
   change(options: ChangeOptions & Settings = {}): Planbase & { readonly id: string } {
     const change = new ChangeSet(options);

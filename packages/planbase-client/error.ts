@@ -108,6 +108,6 @@ export interface Result<Body> {
 export async function take<Body>(result: Result<Body> | Promise<Result<Body>>): Promise<Body> {
   const { data, error, response } = await result;
   if (!response.ok) throw knownErrors.get(response) ?? toError(response.status, error);
-  // Only a 204 response has no `data`.
+  // `data` is missing only if there is no body, as with a 204 or a HEAD request.
   return data as Body;
 }

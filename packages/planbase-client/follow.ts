@@ -4,7 +4,8 @@
  *
  * If the first connection fails, the error is thrown, so that a wrong URL is noticed. After that, whenever the stream
  * ends, stalls, or cannot be opened, it is opened again at `since`, after a growing pause. Reconnecting stops only when
- * the client's signal aborts, the position has expired, or the API sends an error that waiting cannot cure.
+ * the client's signal aborts, the position has expired, a callback throws, or there is an error that waiting
+ * cannot cure.
  */
 import type { ChangesQuery } from './changes.ts';
 import type { Planbase } from './client.ts';

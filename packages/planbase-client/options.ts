@@ -8,8 +8,8 @@ import type { Settings } from './transport.ts';
 
 export interface CallOptions extends Settings, Omit<ChangeOptions, 'id'> {
   /**
-   * The API applies repeats of a write with the same key only once. Default: a new key for each call. Give your own to
-   * repeat a write safely after an error or a restart.
+   * The API applies a write to a plan, or a transaction, only once if it is repeated with the same key. Default: a new
+   * key for each such write. Give your own to repeat a write safely after an error or a restart.
    */
   readonly idempotencyKey?: string | undefined;
 }

@@ -21,7 +21,7 @@ export interface ClientCredentials {
 export type Auth = string | ClientCredentials | NewToken;
 
 /**
- * Returns the cached token, or a new one if the cached token is `refused`.
+ * Returns the cached token, or a new one if the cached token is missing, about to expire, or `refused`.
  * @param patienceMs after this time, a pending renewal is given up and another one starts
  */
 export type GetToken = (refused?: string, patienceMs?: number) => Promise<string | undefined>;

@@ -101,7 +101,7 @@ export class Call {
     return toDoubt(cause, this.#request.signal.aborted ? 'aborted' : 'no-token', this.#request);
   }
 
-  /** Returns the error for a failed response. If a wrong API URL is the cause, the message says so. */
+  /** Returns the error for a failed response. If a redirect or a doubled `/v1` caused it, the message says so. */
   async #explain(response: Response): Promise<PlanbaseError> {
     const { url, headers } = this.#request;
     const error = await readError(response);

@@ -27,11 +27,11 @@ export interface UndoOptions extends Settings, Omit<ChangeOptions, 'id'> {
  * versions of a plan, such as on and off the exchange, each with its own `objectId`.
  */
 export interface UndoConflict {
-  /** The `objectId` without the variant's suffix, such as `-01`. */
+  /** The `objectId` without the variant: `acme:99901TX0010003:2027` for `acme:99901TX0010003-01:2027`. */
   readonly plan: string;
   readonly objectIds: readonly string[];
   readonly reason: string;
-  /** Whether a part of the plan's change was already undone when the conflict arose. */
+  /** Whether this undo or an earlier one has already changed the plan, or a plan that must be undone with it. */
   readonly isPartlyUndone: boolean;
 }
 

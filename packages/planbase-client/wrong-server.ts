@@ -1,7 +1,7 @@
 import { PlanbaseError, readError } from './error.ts';
 
 /**
- * The features that a 1.1.0 server lacks. Each has a name, the URLs that may use it, and that server's error message.
+ * Some features that a 1.1.0 server lacks. Each has a name, the URLs that may use it, and that server's error message.
  */
 const additions: readonly (readonly [name: string, url: RegExp, refusal: RegExp])[] = [
   ['The action "patch"', /\/v1\/transactions/, /^\/writes\/\d+\/patch is not an allowed property/],
@@ -16,7 +16,10 @@ const additions: readonly (readonly [name: string, url: RegExp, refusal: RegExp]
   ['The base of a revision', /\/revisions\/\d+\/base$/, /^There is no operation/],
 ];
 
-/** Throws if the response is HTML. A website, sign-in portal, or maintenance page answers any request with 200. */
+/**
+ * Throws if a request under `/v1` succeeds with HTML. A website, sign-in portal, or maintenance page answers any
+ * request with 200.
+ */
 export function refuseWebPage(url: string, { ok, status, headers }: Response): void {
   if (!ok || !headers.get('content-type')?.startsWith('text/html') || !url.includes('/v1/')) return;
   const message = `${new URL(url).origin} responded with a web page. Check the URL of the API.`;

@@ -55,6 +55,9 @@ export interface MarketName {
 export interface MarketMove {
   readonly objectId: string;
   readonly market: MarketName;
-  /** Whether a write adds the plan to the market or removes it. Dropping only some counties also counts as `leaves`. */
+  /**
+   * Whether the plan joins or leaves the plans that decide the market's benchmark for tax credits. Dropping only some
+   * counties also counts as `leaves`.
+   */
   readonly direction: 'enters' | 'leaves';
 }

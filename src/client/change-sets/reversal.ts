@@ -1,7 +1,8 @@
 /**
  * Undoes any number of writes, such as a change set (a group of writes with one ID). It works in "units," each of which
- * is undone completely or not at all. A unit is a plan with its variants (versions such as on and off the exchange). If
- * the change moved an object, such as a benefit, between plans, those plans form one unit.
+ * is checked and undone as a whole. A unit is a plan with its variants (versions such as on and off the exchange). If
+ * the change moved an object, such as a benefit, between plans, those plans form one unit. A unit that takes several
+ * transactions is left partly undone if a later one fails.
  *
  * A dry run checks all units first, because only that finds the moved objects. A preview ends there.
  *

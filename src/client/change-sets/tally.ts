@@ -6,12 +6,12 @@ import type { Item } from '../writes/transact.ts';
  * off the exchange, each with its own `objectId`.
  */
 export interface Conflict {
-  /** The `objectId` without the variant's suffix, such as `-01`. */
+  /** The `objectId` without the variant: `acme:99901TX0010003:2027` for `acme:99901TX0010003-01:2027`. */
   readonly plan: string;
-  /** The IDs of the plan's variants that the change wrote. */
+  /** The IDs of the plan's variants that the change wrote, except those that this undo has already changed. */
   readonly objectIds: readonly string[];
   readonly reason: string;
-  /** Whether a part of the plan's change was already undone when the conflict arose. */
+  /** Whether this undo or an earlier one has already changed the plan, or a plan that must be undone with it. */
   readonly isPartlyUndone: boolean;
 }
 

@@ -38,8 +38,8 @@ export class PlanFile {
   }
 
   /**
-   * Whether the file is a complete export. Exports have checkpoint lines between their plans, the last of which says
-   * `complete`. Known once all lines are read.
+   * Whether the file is an export whose last checkpoint line says `complete`. Only an export that was requested with
+   * `hasMarks` has such lines. Known once all lines are read.
    */
   get isComplete(): boolean {
     return this.#lastMark?.complete === true;

@@ -23,8 +23,8 @@ export const priceMembers = ['covered', 'copay', 'coinsurance', 'per', 'deductib
 const dictionaries = /^\/(?:attributes|documents|premiums\/[^/]+\/(?:zipCodes|familyPrices))$/;
 
 /**
- * A three-way merge: applies the changes between `base` and `mine` to `theirs`. A value that both have changed stays as
- * in `theirs`, and is returned as a conflict.
+ * A three-way merge: applies the changes between `base` and `mine` to `theirs`. A value that both have changed in
+ * different ways stays as in `theirs`, and is returned as a conflict.
  */
 export function mergePlans(
   base: Plan,
@@ -43,8 +43,8 @@ export function mergePlans(
 }
 
 /**
- * Returns the highest copay of the benefits. Imports use it as the plan-level copay, so that a plan passes a filter on
- * the maximum copay only if all its benefits do.
+ * Returns the highest copay of the benefits. Imports use it as the default for the plan-level copay, so that such a
+ * plan passes a filter on the maximum copay only if all its benefits do.
  */
 export const findHighestCopay = ({ benefits = [] }: Pick<Plan, 'benefits'>): number =>
   Math.max(0, ...benefits.map(({ copay = 0 }) => copay));

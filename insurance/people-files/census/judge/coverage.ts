@@ -40,7 +40,7 @@ export const judgeAnswers: Judge = (column) => {
   if ((hasNumbers && isDescriptive) || !(areAnswers || about === 'tobacco')) return undefined;
   if (purpose === 'ichra' && about !== undefined && about !== 'active' && about !== 'inactive')
     return 'harmless';
-  // A column with one answer for everyone cannot exclude anybody.
+  // A column of unknown meaning, with one answer for everyone, is assumed to exclude nobody.
   if (about === undefined && !varies(column)) return 'harmless';
   const { prefix, rest } = splitPerson(header);
   const [name] = answers.find(([, ...words]) => isOnlyAbout(rest, ...words)) ?? [];
