@@ -96,7 +96,8 @@ export class PlanChecks {
   }
 
   /**
-   * Records that the API refused an added plan. If the plan is not checked yet, its stored version is checked instead.
+   * Records that the API refused an added variant. If its plan is still waiting when `end` is called, the plan's other
+   * variants are compared with the stored version of this one instead.
    */
   refuse(objectId: string): void {
     if (this.#waiting.size > 0) this.#refused.add(objectId);

@@ -1,5 +1,5 @@
-// This is the only server module that the command loads. A dry run and `publish` need it to refuse exactly the lines
-// that the API refuses.
+// This is the command's only direct import from the server's handlers. A dry run and `publish` need it to refuse
+// exactly the lines that the API refuses.
 import { readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { explain } from './failures.ts';

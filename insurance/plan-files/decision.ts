@@ -34,7 +34,10 @@ export interface StoredPlans {
   readDeclaration(market: MarketName): Promise<MarketDeclaration | undefined>;
   /** Lists the organization's plans of some states and years. Absent where that would take too long. */
   list?(selection: Selection): AsyncIterable<StoredPlan>;
-  /** Returns the IDs of all stored plans in these series (plans with the same year, state, insurer, and source). */
+  /**
+   * Returns the IDs of all stored plans in these series. A series is the plans with the same organization, year, state,
+   * insurer, and source.
+   */
   listSeries?(series: readonly Series[]): Promise<readonly string[]>;
   /** Announces which plans will be asked for, so that they can be read together. */
   expect?(selection: Selection): void;

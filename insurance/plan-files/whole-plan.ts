@@ -60,8 +60,8 @@ export async function settlePlan(
 }
 
 /**
- * Whether the file changes a value that the variants share, and this variant cannot take that change because it
- * conflicts with a later edit.
+ * Whether another variant gets a change that this variant should share, but cannot take because it conflicts with a
+ * later edit.
  */
 function isLeftBehind(
   { objectId, contested, former: edited }: Decision,

@@ -89,7 +89,10 @@ export class NotationFinder {
     };
   }
 
-  /** Like `find`, but takes `$15,00` for a typo if at least as many amounts are written like `$2,500`. */
+  /**
+   * Like `find`, but takes `$15,00` for a typo if at least as many amounts are written like `$2,500`, and nothing else,
+   * such as `12,5%`, points to decimal commas.
+   */
   findDespiteTypos(): Notation {
     const notation = this.find();
     return this.#areDecimalCommasTypos()

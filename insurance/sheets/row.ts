@@ -24,8 +24,8 @@ export type Cell =
     };
 
 /**
- * The location of a row in a file. `row` counts from 1, as in a spreadsheet. Row 0 stands for a row that was generated
- * from a stored plan, whose unreadable cells are not reported.
+ * The location of a row in a file. `row` counts from 1, as in a spreadsheet. It is 0 if there is no row to name, as for
+ * a row that was generated from a stored plan. `Row.unreadable` reports no cell of such a row.
  */
 export interface Place {
   readonly file: string;

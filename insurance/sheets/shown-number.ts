@@ -10,7 +10,7 @@ const plainAmount = /^(?:"\$"|\\?\$)?(?:#,##)?0(?:\.0+)?(?:_\))?(?:;|$)/;
 
 /**
  * Converts a numeric cell according to its number format: 0.2 with the format `0%` becomes `20%`. Returns a fault if
- * the displayed digits differ from the value, as in `1.5M` for 1,500,000.
+ * the displayed digits differ from the value by more than rounding, as in `1.5M` for 1,500,000.
  */
 export function showNumber(value: number, pattern: string, date1904: boolean): Cell {
   const exact = write(value);

@@ -38,8 +38,8 @@ export function readCell<Value>(cell: Cell, parse: Parse<Value>, notation: Notat
 }
 
 /**
- * Returns a comparison key that ignores what a spreadsheet may alter: line endings, Unicode normalization, and the
- * digits of a fraction beyond the 15th.
+ * Returns a comparison key that ignores what a spreadsheet may alter: line endings, Unicode normalization, and all but
+ * the first 15 significant digits of a number with decimals.
  */
 export function toComparable(value: unknown): string | undefined {
   return JSON.stringify(value, (_, each) => {

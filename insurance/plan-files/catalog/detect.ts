@@ -69,7 +69,11 @@ export function findKnownHeaderRow(table: Table, { saved = [] }: ColumnChoices =
   return at === -1 ? undefined : at + 1;
 }
 
-/** Whether the tables of an import should be tried as catalogs. False if any of them has another layout. */
+/**
+ * Whether the tables of an import should be tried as catalogs. False if one is a simple table (Planbase's format with a
+ * row per benefit or rating area). Also false if one resembles another layout, unless `choices` treat it as a catalog,
+ * or it has a catalog's standard or saved headers.
+ */
 export function mayBeCatalogs(tables: readonly Table[], choices: ColumnChoices = {}): boolean {
   const { isCatalog, isAccepted, given = [] } = choices;
   const isChosen = isCatalog || isAccepted || given.length > 0;

@@ -94,7 +94,8 @@ export function createPlan(given: CatalogRow, org: string): StatedValues {
   draft.creationDate = draft.validFrom ?? findToday();
   deriveCopay(draft, faults);
   const checks = [checkRequired, checkYear, checkCustomFields].map((check) => check(draft, faults));
-  // Rejects a row with only one filled cell. It may be a heading or a footnote, which defaults could turn into a plan.
+  // In a sheet with more than two columns, a row with only one filled cell is rejected. It may be a heading or a
+  // footnote, which defaults could turn into a plan.
   const isOnlyKey = sheet.sheet.columns.length > 2 && row.cells.filter((cell) => !isEmpty(cell)).length === 1;
   if (isOnlyKey)
     return toValues(

@@ -30,8 +30,8 @@ export function identifyRow(sheet: CorrectedSheet, row: SheetRow, org: string): 
   const keyCell = sheet.cell(row, 'plan');
   const key = textOf(keyCell);
   const idCell = sheet.cell(row, 'objectId');
-  // A stored ID may be any text, even with spaces around it. So the ID is taken verbatim if the row has a revision,
-  // which is safe because such a row never creates a plan.
+  // A stored ID may be any text, even with spaces around it. A row with a revision comes from an export, so its ID is
+  // taken verbatim. In other rows, a stray space or a damaged ID could create a plan by mistake.
   const written = typeof idCell === 'string' ? idCell : idCell.text;
   const objectId = revision === undefined ? written.trim() : written;
   if (objectId !== '') {

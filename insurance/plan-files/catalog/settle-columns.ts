@@ -22,8 +22,8 @@ import { followColumns, type GoneColumn } from './saved-columns.ts';
 import { type CatalogSheet, listTitles } from './sheet.ts';
 
 /**
- * Where a column's mapping comes from: the user (`correction`), a standard header (`header`), a mapping saved for a
- * similar sheet (`layout`), or a new proposal (`values`).
+ * Where a column's mapping comes from: the user, or a mapping saved for the same headers (`correction`); a standard
+ * header (`header`); a mapping saved for a similar sheet (`layout`); or a new proposal (`values`).
  */
 type Origin = ReviewedColumn['source'];
 

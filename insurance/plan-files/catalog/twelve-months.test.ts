@@ -23,7 +23,7 @@ const required = [
   { title: 'Contract ID', meaning: 'plan', values: ['H1', 'H2'] },
   { title: 'Plan ID', meaning: 'plan' },
   { title: 'Deductible', meaning: 'deductible', values: ['500', '$750', '$1,500'] },
-  // Saved columns apply only if more than half of the headers remain. Five permanent columns ensure that.
+  // Saved columns are proposed again only if more than half of the headers remain. Five permanent columns ensure that.
   { title: 'Plan Name', meaning: 'planName', values: ['Elm Gold', 'Elm Plus'] },
   { title: 'Metal', meaning: 'metalLevel', values: ['Gold', 'Silver'] },
 ];

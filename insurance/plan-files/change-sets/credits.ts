@@ -59,7 +59,8 @@ export async function readUndoEffect(
   checked: UndoResult,
 ): Promise<CreditEffect> {
   const kept = new Set(checked.conflicts.flatMap(({ objectIds }) => objectIds));
-  // Only the standard version of a plan on the exchange, whose ID has the suffix 01, can affect tax credits.
+  // Of a plan's cost-sharing versions, only the standard one on the exchange, whose ID has the suffix 01, can affect
+  // tax credits. A plan without such a suffix may affect them, too.
   const mayCount = ({ objectId }: Written) =>
     !kept.has(objectId) && (findVariantInId(objectId) ?? '01') === '01';
   const edits = listEdits(writes).filter(mayCount);

@@ -13,7 +13,7 @@ import { getOrAdd, readName } from './values.ts';
 
 /**
  * Special values in place of a rate. `absent`: there is no row, or the cell is blank. `notSold`: the cell has a
- * placeholder such as 9999. `unknown`: the cell is unreadable, and has been reported.
+ * placeholder such as 9999. `unknown`: the cell is unreadable or contradicts another row, and has been reported.
  */
 export const [absent, notSold, unknown] = [0, -1, -2];
 

@@ -4,7 +4,10 @@ import { careCosts } from '../../rules/document/make.ts';
 import type { CmsFiles } from './choose-files.ts';
 import { attributeNames, documentNames } from './plan.ts';
 
-/** The properties that an import of the federal CMS files always replaces. A blank cell removes the stored value. */
+/**
+ * The properties that the federal CMS file of plans always states, if only as absent. An import leaves the other
+ * properties alone, except for rates and the parts that `findReplaced` adds.
+ */
 const stated: readonly (keyof Plan)[] = [
   '_org',
   'objectId',

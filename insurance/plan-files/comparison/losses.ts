@@ -15,8 +15,8 @@ import { findLargest, isExtreme, isFar } from './moves.ts';
 import type { PlanMove } from './plan-moves.ts';
 
 /**
- * A change of up to this many plans counts as an ordinary correction, unless they are more than half of the market. All
- * cost-sharing versions of a plan count as one plan.
+ * A change of up to this many plans usually counts as an ordinary correction. `isMany` lowers the limit to half of a
+ * small market, but `isOverFew` does not. All cost-sharing versions of a plan count as one plan.
  */
 const fewPlans = 5;
 

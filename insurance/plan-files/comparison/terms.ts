@@ -34,7 +34,7 @@ const limits = [
  */
 const isOutOfRange = ({ text = '' }: BenefitTerms): boolean => /^\d{3,}(?:\.\d+)?%/.test(text);
 
-/** Returns every change of a term, however small, that `evidence` does not confirm. */
+/** Returns the changes of existing amounts, however small, that `evidence` does not confirm. */
 export function listTermMoves(before: PlanCard, after: PlanCard, evidence: Evidence): TermMove[] {
   const counties = listSoldCounties({ premiums: after.rates });
   const moves: TermMove[] = [];

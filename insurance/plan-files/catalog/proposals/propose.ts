@@ -21,7 +21,7 @@ import { listTexts, measure, measureReadable, most } from './values.ts';
 import { hasAny, toWords } from './words.ts';
 
 interface Proposal {
-  /** The proposed meaning of each column, by header. */
+  /** The proposed meanings, by header. Columns whose meaning was already settled are left out. */
   readonly meanings: ReadonlyMap<string, string>;
   readonly warnings: readonly string[];
 }
@@ -70,8 +70,9 @@ export function proposeMeanings(sheet: CatalogSheet, settled: ReadonlyMap<string
 }
 
 /**
- * If a column has a header that Planbase's exports write, proposes its usual meaning. Most such columns must also have
- * fitting cells, because a company may use a header such as `market` or `revision` for something else.
+ * Proposes the usual meaning for a header that Planbase's exports write. A company may use such a header for something
+ * else. So most columns, such as `revision`, also need fitting cells, and a single common word, such as `market`, is
+ * matched like any other header instead.
  */
 function keepOwnHeader(column: WordedColumn, { notation }: CatalogSheet): Candidate[] {
   const { title } = column;
