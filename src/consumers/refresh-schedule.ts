@@ -1,12 +1,12 @@
 /**
- * Maximum share of a consumer's time to spend on refreshes. That includes marking the plans as searchable and, without
- * a backlog, the bulk request that carries the refresh.
+ * Maximum share of its time that each of a consumer's loops (`batch-loop.ts`) should spend on refreshes. That includes
+ * marking the plans as searchable and, without a backlog, the bulk request that carries the refresh.
  */
 const maxShare = 0.2;
 const maxBacklogShare = 0.1;
 const maxBacklogMs = 30_000;
 
-/** Decides when a consumer refreshes the index if no client is waiting. Times come from `performance.now()`. */
+/** Decides when one loop refreshes the index if no client is waiting. Times come from `performance.now()`. */
 export class RefreshSchedule {
   readonly #intervalMs: number;
   readonly #minWaitMs: () => number;

@@ -50,7 +50,7 @@ import { openAuthentication, toSignInSettings } from './authentication.ts';
 import { reportReady, type Telemetry, toState, untilAborted } from './role.ts';
 import { measureStore, untilPortIsShareable } from './shared-port.ts';
 
-/** The timeout of requests to Elasticsearch. It is short, because API clients are waiting for them. */
+/** The default timeout of requests to Elasticsearch. It is short, because API clients are waiting for them. */
 const searchTimeoutMs = 5_000;
 
 /*

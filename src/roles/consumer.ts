@@ -30,8 +30,8 @@ import { reportReady, type Telemetry, toState } from './role.ts';
 
 const bulkTimeoutMs = 20_000;
 /**
- * This many waiting changes in the quick lane (the work queue for small writes) count as a backlog. Steady writes
- * always leave a few waiting.
+ * This many waiting changes in the quick lane (the work queue for small writes) count as a backlog. A few are normal
+ * under steady writes.
  */
 const minBacklog = 100;
 /** If connecting to Redis takes longer than this at startup, the process reports a stall and keeps trying. */

@@ -1,8 +1,9 @@
 import type { Redis } from 'ioredis';
 
 /*
- * The replication barrier holds back each reply from Redis until enough replicas have the data behind it. So no client,
- * queue or index ever learns of a write that a failover loses.
+ * The replication barrier holds back a reply from Redis until enough replicas have the data behind it, so that no
+ * client, queue or index gets a write that a failover loses. Every call of a Lua function (`library.ts`) waits at the
+ * barrier. Other commands wait only if their caller uses `untilReplicated`.
  *
  * `WAIT` counts the replicas that have everything up to a position in the replication stream. Since Redis 7.2 this is
  * the position of the last command that this connection itself has replicated, so a read would wait for nothing.

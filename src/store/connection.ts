@@ -90,7 +90,7 @@ const refusals = new WeakMap<Redis, RefusedError>();
 
 /**
  * Connects to Redis, directly or to the primary that Sentinels or a cluster name. If there are replicas, it sets up the
- * barrier that holds back replies until they are replicated (`barrier.ts`).
+ * barrier with which callers wait until data is replicated (`barrier.ts`).
  */
 function connect(
   address: RedisAddress,

@@ -3,7 +3,10 @@ import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
 
-/** The index that a dead letter was meant for. Only letters for the search index can come from RabbitMQ. */
+/**
+ * The index that a dead letter was meant for. Letters for the history do not come from RabbitMQ, except those that an
+ * earlier version has left there.
+ */
 export const letterQueues = ['search', 'history'] as const;
 export type LetterQueue = (typeof letterQueues)[number];
 

@@ -43,7 +43,8 @@ export function mayRead(caller: Caller, org: string | null | undefined): boolean
 
 /**
  * Limits how many plans Redis reads for an organization at a time: their bodies take memory there, and delay the
- * answers to all others on the same connection. Anonymous callers share a separate limit.
+ * answers to all others on the same connection. In `readPlan` and `readOwner`, anonymous callers share a separate
+ * limit.
  */
 export const bodyReads = new Turns(16);
 
@@ -81,7 +82,7 @@ async function read(
 
 /**
  * Checks that reads of Redis include everything up to `token`, the revision in the answer to a write. Throws
- * `Failure('malformed-parameter')` for a token that was never issued, and `Failure('unavailable')`.
+ * `Failure('malformed-parameter')` for a token above every number issued so far, and `Failure('unavailable')`.
  */
 export async function checkChangeToken(store: Store, token: string | undefined): Promise<void> {
   if (token === undefined) return;

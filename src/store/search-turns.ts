@@ -1,6 +1,7 @@
 /**
  * A semaphore for memory: the costly searches of all API processes take turns, so that together they stay within
- * `maxBytes`. A search's owner is its caller, and all anonymous callers are one owner. A search has two states:
+ * `maxBytes`. A search's owner is its caller's organization. A caller who has none, or who may see all plans, is an
+ * owner of its own (see `chargedTo`). All anonymous callers together are one owner. A search has two states:
  *
  * waiting   Each owner has one place in a common line, however many of its searches wait. A process asks Redis for its
  *           oldest one, until the owner is first and the search fits. The owner's next search goes to the end.

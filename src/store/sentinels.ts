@@ -31,9 +31,9 @@ const deadAfterMs = 2_000;
 /**
  * Counts the replicas that must have a write, so that no failover can lose it: all that the Sentinels would promote.
  *
- * A replica does not count while it is down or in a full resync. That is certain only while a majority of the Sentinels
- * sees the primary up, and none has begun a failover; otherwise, all replicas count. So a primary that is cut off from
- * the Sentinels confirms nothing more once they have promoted another one.
+ * A replica does not count while it is down, or while it has no data yet and another one does. That is certain only
+ * while a majority of the Sentinels sees the primary up, and none has begun a failover; otherwise, all replicas count.
+ * So a primary that is cut off from the Sentinels confirms nothing more once they have promoted another one.
  */
 export class Sentinels {
   readonly #clients: readonly Redis[];

@@ -11,6 +11,7 @@ test('backups know every key that this version writes', () => {
   const text = sources.map((path) => readFileSync(join(src, path), 'utf8')).join('');
   const kinds = new Set([...text.matchAll(/(?:ROOT \.\. |\.key\()['`]([\w-]+)/g)].map(([, kind]) => kind));
   expect(kinds).toContain('markets');
-  // These three names are Pub/Sub channels, not keys.
+  // No backup meets these names. `barrier` is a key that one script sets and deletes at once, and the other two are
+  // Pub/Sub channels.
   expect([...kinds.difference(keyKinds)].sort()).toEqual(['barrier', 'finished-cursors', 'looks']);
 });

@@ -62,7 +62,7 @@ export async function consumeHistory(deps: HistoryConsumerDeps, signal: AbortSig
       if (isIdle && !claimed.hasMore) {
         await failpoint('history.wait', () => untilChanged(store, blocking, claimed.head, idleMs));
       } else if (isIdle || !claimed.hasMore) {
-        // If any revisions are still pending, another consumer has claimed them.
+        // If the claim left any revisions behind, they are held under another claim.
         const leftMs = startedMs + gatherMs - performance.now();
         await failpoint('history.gather', () => untilAwaited(store, blocking, leftMs));
       }

@@ -25,7 +25,7 @@ export interface BatchDeps extends BulkDeps {
 /**
  * Writes the revisions that this consumer has claimed (leased) to the history index in one bulk request. Then marks
  * them as stored in Redis, and ends the claim. Each revision succeeds or fails independently. Throws if an engine
- * fails. Revisions that were not marked are claimed again later.
+ * fails. Revisions that were neither marked nor rejected are claimed again later.
  */
 export async function storeRevisions(deps: BatchDeps, claimed: Claimed): Promise<void> {
   const { store, projecting, logger } = deps;

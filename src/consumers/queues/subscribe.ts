@@ -114,7 +114,7 @@ async function open(deps: SubscribeDeps, buffer: BatchBuffer, queue: string): Pr
     const changes = readAnnouncements(content);
     if (typeof changes === 'string') return rejectUnreadable(message, ackOrNack, changes);
     // Never give up on a message that retries a plan which the index has rejected. Consumers do not claim such plans
-    // from Redis, so only this message can retry it.
+    // from Redis, so giving up would end the plan's retries.
     if (countDeliveries(message.properties) >= maxDeliveries && !isRepeated(message.properties)) {
       logger.warn(
         { queue, changes: changes.length },

@@ -37,8 +37,8 @@ import { type StallDeps, StallReporter } from '../stall-reporter.ts';
  *
  * There are two lanes (work queues): `quick` for small writes, and `bulk` for large plans and backlogs. Changes from
  * one read share messages if they use the same lane. After a read of several changes, the relay waits for `gatherMs`,
- * so that the next message has more of them. It does not wait if a client is waiting for one of the changes to become
- * searchable.
+ * so that the next message has more of them. It does not wait after a full read, or if a client is waiting for one of
+ * the changes to become searchable.
  */
 const maxChanges = 512;
 const gatherMs = 40;

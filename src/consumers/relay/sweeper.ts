@@ -19,7 +19,10 @@ import { deleteHistoryQueues } from './former-queues.ts';
 const maxForgotten = 500;
 /** Maximum number of calls of `forgetRemoved` in one round. */
 const maxForgets = 100;
-/** How often to look for earlier versions' queues. This is rare, because RabbitMQ logs an error for a missing queue. */
+/**
+ * How long to wait before looking for earlier versions' queues again, after finding none. The wait is long, because
+ * RabbitMQ logs an error for a missing queue.
+ */
 const formerQueuesEveryMs = 600_000;
 
 export interface SweeperDeps extends StallDeps {

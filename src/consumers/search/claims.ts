@@ -13,8 +13,8 @@ import { keepReportingBacklog, type WorkingLane } from './backlog-reports.ts';
 const minClaimLeases = 6;
 const maxClaimLeases = 30;
 /**
- * Minimum time until the next claim after one that found nothing. A repair request, too, triggers a claim no sooner
- * than this after the last one.
+ * Minimum time until the next claim after one that found nothing, unless `sweepEveryMs` is shorter. A repair request,
+ * too, triggers a claim no sooner than this after the last one.
  */
 const pauseMs = 1_000;
 /** A threshold that no plan reaches, which turns off claims of overdue plans. */

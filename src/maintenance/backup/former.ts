@@ -30,7 +30,8 @@ type Line = PlanRecord | ChangeRecord | (HistoryDocument & { kind?: undefined })
 
 /**
  * Yields the revisions in the intact files of one kind. A plan record holds a plan whose last change had already left
- * the stream. It is yielded as a `replace` revision without a `base` (the link to the plan's previous revision).
+ * the stream, or was unreadable there. Such a record is yielded as a `replace` revision without a `base` (the link to
+ * the plan's previous revision).
  */
 export async function* readRevisions(
   { folder, intact }: Pick<Former, 'folder' | 'intact'>,

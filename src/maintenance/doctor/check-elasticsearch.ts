@@ -157,7 +157,7 @@ function findBlocks(settings: Settings, indices: Indices, put: Put): Finding[] {
   for (const [index, { settings: own }] of Object.entries(indices)) {
     for (const [name, value] of Object.entries(own?.index?.blocks ?? {})) {
       const block = `index.blocks.${name}`;
-      // Other blocks refuse only reads or changes of settings, so they do not stop indexing.
+      // Report only the blocks that refuse writes of documents. The others refuse reads or access to settings.
       if (String(value) === 'true' && /^(read_only|write)/.test(name))
         add(index, block, `${index}/_settings`, { [block]: null });
     }

@@ -16,7 +16,8 @@ import { repairOutdatedPlans } from './outdated-plans.ts';
  *
  * 1. Find plans that an earlier version has indexed (`outdated-plans.ts`). This part also runs as soon as the process
  *    may write, because another version's rebuild may just have been abandoned.
- * 2. Find external writes since the last check (`external-writes.ts`). After any writes, flush the index (`flush.ts`).
+ * 2. Find external writes since the last check (`external-writes.ts`). After any writes, flush the index, at most once
+ *    a minute (`flush.ts`).
  * 3. Compare counts and checksums of all documents with Redis, by bucket: a group of plans, by the hash of their IDs
  *    (`../audit/compare-buckets.ts`). If a bucket differs, or was changing in two consecutive checks, audit its
  *    documents to find the plans that differ.

@@ -26,9 +26,9 @@ import { isOwn, type RunStepsDeps, runSteps } from './rebuild-steps.ts';
  * A rebuild creates the index of one version of Planbase, so only controllers of that version run it. Any controller
  * can roll back an abandoned rebuild.
  *
- * This process must not write to a generation that has another version's mapping. While the newest one does, the
- * controller closes `versionGate`, which pauses all indexing in this process. With `OUTDATED_INDEX=rebuild`, it also
- * requests a rebuild, once for each such generation, and abandons a rebuild whose version no longer runs
+ * This process must not index plans while the newest generation has another version's mapping. The controller then
+ * closes `versionGate`, which pauses all indexing in this process. With `OUTDATED_INDEX=rebuild`, it also requests a
+ * rebuild whenever such a generation becomes the newest, and abandons a rebuild whose version no longer runs
  * (`deserted-rebuild.ts`).
  */
 /** Interval of the steps of a rebuild, and of checks while this process may not write. */

@@ -24,8 +24,8 @@ export interface RunStepsDeps extends Engines, Pick<Config, 'indexShards'> {
 }
 
 /**
- * The only failure after which a rebuild restarts by itself. The new index has no replicas until it is filled, so
- * losing a single node can destroy it.
+ * The only failure after which `rollBack` requests another rebuild. The new index has no replicas until it is filled,
+ * so losing a single node can destroy it.
  */
 const lostNode =
   'an Elasticsearch node that held part of the new index was lost; another rebuild is starting';

@@ -27,8 +27,8 @@ const lifetimeS = freshMs / 1_000;
 /**
  * Reads a plan from the cache if it is there and at most a second old, otherwise from Redis. If Redis is unreachable,
  * reads it from the cache anyway, marked as stale. Returns undefined if there is no plan that the caller may see.
- * Throws `Failure('unavailable')`, and `Failure('malformed-parameter')` for a change token that was never issued. A
- * cache hit is returned synchronously.
+ * Throws `Failure('unavailable')`, and `Failure('malformed-parameter')` for a change token above every number issued so
+ * far. A cache hit is returned synchronously.
  */
 export function readThroughCache(
   store: Store,

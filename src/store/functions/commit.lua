@@ -148,8 +148,8 @@ do
   -- Writes a change: {plan, body, org, objects (separated by newlines), count, actor, statedByClient?, trace,
   -- operation, now (µs), facts?, waits?, above?, is_restored?, is_trimmed?, leaving?, pruned?}. `before` comes from
   -- read_plan. `state` comes from read_state, and must be saved afterwards. `gone` and `added` are the objects that
-  -- differ. Returns the new revision. With `is_trimmed`, a restore stores only the plan, and adds no entry to the
-  -- stream.
+  -- differ. Returns the new revision. `is_trimmed` means that a backup has the plan without its stream entry, so the
+  -- restore adds no entry either.
   local function write(change, before, state, gone, added)
     local plan, body, org, now, seed = change.plan, change.body, change.org, change.now, state.seed
     local key, leaving = plan_key(plan), leaving_key(plan)

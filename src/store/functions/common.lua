@@ -120,9 +120,10 @@ local function correct_times(key, latest, corrected)
   return members
 end
 
--- Returns the sequence number after `last`. It serves as a revision, as the token that identifies a repair request, or
--- as the epoch that identifies the indices in use. These numbers always increase, even after Redis has lost its last
--- writes, because they follow the clock. `above` is a version in the index that the number must exceed.
+-- Returns the sequence number after `last`. It serves, for example, as a revision, as the token that identifies a
+-- repair request, or as the epoch that identifies the indices in use. These numbers always increase, even after Redis
+-- has lost its last writes, because they follow the clock. `above` is a version in the index that the number must
+-- exceed.
 local function number_after(last, above, now)
   return math.max(math.max(tonumber(last or '0'), above or 0) + 1, now or now_us())
 end
@@ -215,7 +216,7 @@ local function revision_of(id)
   return string.match(id, '^%d+')
 end
 
--- Returns a change's body that is too long to be inside its stream entry; false if it has been trimmed.
+-- Returns a change's body that is too long to be inside its stream entry; false if Redis no longer has it.
 local function long_body(revision, plan)
   local key = plan_key(plan)
   if redis.call('HGET', key, 'revision') == revision then return redis.call('HGET', key, 'body') end

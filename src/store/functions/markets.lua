@@ -2,7 +2,7 @@
 -- as its ZIP codes and its optional plans. Those count toward the benchmark premium for the tax credit, but are never
 -- reported as missing. Declarations are not plans, so they are not in the stream of changes.
 --
--- `markets`        hash: organization -> sequence number of its last declaration
+-- `markets`        hash: organization -> sequence number of its last write of a declaration or of drug data
 -- `markets:<org>`  hash: <state>:<year>:<part> -> the part as JSON
 
 -- What a transaction needs to update declarations.
@@ -104,8 +104,8 @@ do
   -- ARGV: org, or empty for all.
   --
   -- Returns the store's last sequence number, its newest revision, a revision after which the organization has no
-  -- change, the sequence number of its last declaration, and the search index's epoch, which changes whenever the index
-  -- is replaced.
+  -- change, the sequence number of its last write of a declaration or of drug data, and the search index's epoch, which
+  -- changes whenever the index is replaced.
   function api.market_state(_, args)
     local org = args[1]
     local state = redis.call('HMGET', STATE, 'number', 'head', 'epoch')

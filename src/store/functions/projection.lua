@@ -3,9 +3,9 @@
 -- projection" in src/store/PROTOCOL.md specifies and justifies these steps.
 --
 -- A plan is pending until it is marked, and failed if the index has rejected it. Its score in PENDING is its oldest
--- unsearchable revision. A claim is a lease under which a consumer indexes a plan without a message. A repair rewrites
--- a plan and deletes its stray documents, and each request for one has a new token. The epoch is a number that changes
--- whenever the generations in use do.
+-- unsearchable revision, or 0 if the index may lack the plan. A claim is a lease under which a consumer indexes a plan
+-- without a message. A repair rewrites a plan and deletes its stray documents, and each request for one has a new
+-- token. The epoch is a number that changes whenever the generations in use do.
 
 -- ARGV: group, milliseconds since the announcement, then revision and plan of each change.
 --
@@ -42,8 +42,8 @@ local function snapshot(plan, is_again, state)
     is_in_live and '' or text(state[2]), text(state[3]), horizon, text(fields[5]), text(fields[6]) }
 end
 
--- Returns whether a first attempt at a plan needs no write: the index has the plan already, or has rejected it, in
--- which case a separate retry message takes care of it.
+-- Returns whether a first attempt at a plan needs no write: the index has the plan already, or has rejected it. A
+-- rejected plan is left to its retry message or dead letter.
 local function is_done(plan)
   return not redis.call('ZSCORE', PENDING, plan) and redis.call('HEXISTS', REPAIR, plan) == 0 and not needs_backfill(plan)
 end

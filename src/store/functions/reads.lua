@@ -37,7 +37,7 @@ end
 
 -- ARGV: revision and plan of each change.
 --
--- Returns the long_body of each; nil if the stream no longer has it.
+-- Returns the long_body of each; nil if Redis no longer has it.
 function api.bodies(_, args)
   local bodies = {}
   for i = 1, #args, 2 do bodies[#bodies + 1] = long_body(args[i], args[i + 1]) end

@@ -16,8 +16,8 @@ const maxWaitMs = 5_000;
 /** How long `untilStored` waits. It is short, so that a backlog does not hold up reads that need not be current. */
 const maxStoringMs = 500;
 /**
- * An unindexed change that is older than this belongs to a backlog. Only a search with a `Change-Token` waits for such
- * a change.
+ * An unindexed change belongs to a backlog if it precedes the store's newest change by more than this. Only a search
+ * with a `Change-Token` waits for such a change.
  */
 const maxCollectedAgeUs = 10_000_000;
 
@@ -71,7 +71,8 @@ export class Waits {
    * Waits until the search index or the history has all writes that the caller may see, up to `token`, the revision in
    * the answer to a write. Does not wait for failed plans and revisions. Without a token, a search waits only for the
    * changes that idle consumers have buffered (see `looks.ts`). Throws `Failure('malformed-parameter')` for a token
-   * that was never issued, and `Failure('unavailable')` on a timeout or once `connection` is aborted.
+   * above every number issued so far, and `Failure('unavailable')` if Redis fails, on a timeout, or once `connection`
+   * is aborted.
    */
   async untilVisible(
     projection: 'search' | 'history',
