@@ -1,4 +1,4 @@
-import { expect, test } from 'bun:test';
+import { afterAll, beforeEach, expect, spyOn, test } from 'bun:test';
 import { commit } from '../../src/store/commit.ts';
 import { sendUntilAnswered } from '../../src/store/commit-attempts.ts';
 import { storeBusy } from '../../src/store/errors.ts';
@@ -20,34 +20,54 @@ const senders = {
   },
 };
 
-/** Makes the next call on the store's connection take at least this long. */
-const delayNextCall = (seconds = 0.5) => void store.redis.blpop('{planbase}:nothing', seconds);
+const minuteMs = 60_000;
+const realNow = performance.now.bind(performance);
+let skippedMs = 0;
+const clock = spyOn(performance, 'now').mockImplementation(() => realNow() + skippedMs);
+afterAll(() => clock.mockRestore());
 
-test.each(Object.entries(senders))('a %s whose deadline passes in the queue is not sent', async (_, send) => {
-  await create('loads the functions');
+/** Makes the calls that are in flight seem to take two minutes longer. */
+function stall(): void {
+  skippedMs += 2 * minuteMs;
+}
+
+/** Small commits leave at the end of this turn of the event loop. Their answer cannot arrive before the next one. */
+const untilSent = () => new Promise(setImmediate);
+
+beforeEach(() => create('a call without a stall'));
+
+test.each(Object.entries(senders))('a waiting %s whose deadline has passed is not sent', async (_, send) => {
   await store.redis.config('RESETSTAT');
-  delayNextCall();
-  const first = send('first', 60_000);
-  await new Promise(setImmediate);
-  await new Promise(setImmediate);
-  const late = send('late', 1).catch((error) => error);
+  const first = send('first', minuteMs);
+  await untilSent();
+  const late = send('late', -1).catch((error) => error);
   await first;
   expect(await late).toMatchObject(busy);
   expect(await countCalls(store.redis, 'fcall')).toBe(1);
-  expect(await send('next', 60_000)).toMatchObject({ outcome: 'committed' });
+  expect(await send('next', minuteMs)).toMatchObject({ outcome: 'committed' });
 });
 
 test('a commit is not sent if it has less time left than recent calls took', async () => {
   const send = senders['large commit'];
-  delayNextCall();
-  await send('first', 60_000);
-  delayNextCall();
-  const outcomes = await Promise.allSettled([
-    send('second', 60_000),
-    send('late', 900),
-    send('patient', 60_000),
+  const first = send('first', minuteMs);
+  stall();
+  await first;
+  const outcomes = Promise.allSettled([
+    send('second', minuteMs),
+    send('late', minuteMs),
+    send('patient', 5 * minuteMs),
   ]);
-  expect(outcomes).toMatchObject([{ status: 'fulfilled' }, { reason: busy }, { status: 'fulfilled' }]);
+  stall();
+  expect(await outcomes).toMatchObject([{ status: 'fulfilled' }, { reason: busy }, { status: 'fulfilled' }]);
+});
+
+test('one stall that delays several calls does not refuse the commits behind them', async () => {
+  const send = senders['small commit'];
+  const inTwoCalls = Array.from({ length: 17 }, (_, number) => send(`p${number}`, minuteMs));
+  await untilSent();
+  stall();
+  const [behind] = await Promise.all([send('behind', minuteMs), ...inTwoCalls]);
+  expect(behind).toMatchObject({ outcome: 'committed' });
 });
 
 test('the outcome stays unknown if a commit is too late after an attempt without an answer', async () => {
@@ -59,15 +79,4 @@ test('the outcome stays unknown if a commit is too late after an attempt without
   };
   await expect(sendUntilAnswered(store, attempts)).rejects.toMatchObject({ code: 'outcome-unknown' });
   expect(errors).toEqual([]);
-});
-
-test('one stall that delays several calls does not refuse the commits behind them', async () => {
-  const send = senders['small commit'];
-  await send('before the stall', 60_000);
-  delayNextCall(3);
-  const inTwoCalls = Array.from({ length: 17 }, (_, number) => send(`p${number}`, 60_000));
-  await new Promise(setImmediate);
-  await new Promise(setImmediate);
-  const [behind] = await Promise.all([send('behind', 5_900), ...inTwoCalls]);
-  expect(behind).toMatchObject({ outcome: 'committed' });
 });
