@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from 'bun:test';
+import { forgetRemoved } from '../../src/store/indexing/changes.ts';
 import { replaceLive } from '../../src/store/indexing/index-loss.ts';
 import { mark } from '../../src/store/indexing/projection.ts';
 import { requestRepairs } from '../../src/store/indexing/repair.ts';
@@ -100,4 +101,13 @@ test('a changing plan does not hold up the organization that had its ID before',
   await replace('p', { org: 'other', body: '{"edit":0}', ifMatch: '*' });
   await mark(store, [written]);
   expect(await readScore()).toBe(after(written));
+});
+
+test('a write causes a repair if its plan was deleted, forgotten, and created again meanwhile', async () => {
+  const written = await read('p');
+  await remove('p');
+  await markPlans('p');
+  await forgetRemoved(store, 10, 0);
+  await create('p');
+  expect(await mark(store, [written])).toEqual(['repair']);
 });
