@@ -1,8 +1,12 @@
 /**
- * Optional metadata of a plan's revision. Each write adds an entry to a Redis stream, whose field `facts` has this
- * metadata as JSON. It cannot go into the entry's field `change`, because the backup of an earlier version stops at an
- * unknown property there. A version drops the facts that it does not know, so any of them may be absent. When you add a
- * fact, the type check reports each table that must list it, such as `factNames`.
+ * Facts are optional metadata of a plan's revision. Any fact may be absent, because a release of Planbase drops those
+ * that it does not know.
+ *
+ * Each write appends an entry to a Redis stream. The entry has the basic metadata in its field `change`, and the facts
+ * in its field `facts`, both as JSON. They are separate because the backup command of earlier releases fails if
+ * `change` has an unknown property.
+ *
+ * When you add a fact, the type check reports each constant that must list it, such as `factNames`.
  */
 export interface Facts {
   /**

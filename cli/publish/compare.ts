@@ -27,7 +27,10 @@ export interface Comparison {
   readonly before: Figures | undefined;
   readonly after: Figures;
   readonly isFictional: boolean;
-  /** Whether the new plans are declared to be all that are sold in the market. Otherwise, quotes have no tax credit. */
+  /**
+   * Whether the new plans are declared to be all that are sold in the market. Otherwise, the benchmark plan is unknown,
+   * so a quote estimates a tax credit only if its request gives `credit` or `benchmark`.
+   */
   readonly isWhole: boolean;
   /** Descriptions of the differences. Empty if the market had no plans, or only fictional ones. */
   readonly changes: readonly string[];

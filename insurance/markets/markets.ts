@@ -67,12 +67,14 @@ export class Markets implements Follower {
   }
 
   /**
-   * Returns a reader whose answers include every write up to `token`.
+   * Returns a reader whose answers include every write up to `token`, the change token that a write has returned.
    *
-   * @param acquireSlot takes a concurrency slot while the reader waits for a load, for a request that holds none yet.
-   *   `isLoad` says whether to charge the rate limit. It is false when waiting for rarely quoted versions of plans,
-   *   which are loaded in the background anyway. Tribal members need those versions, so a charge would single them out
-   * @throws {Failure} `unavailable`, or `malformed-parameter` for a token that no write has had
+   * @param acquireSlot is called when the reader must wait for data that is not in memory, and counts the request
+   *   toward the concurrency limit meanwhile. Omit it if the request is already counted. `isLoad` says whether the wait
+   *   also counts toward the rate limit. It is false for a wait for rarely quoted versions of plans, which are loaded
+   *   in the background anyway. Those include the versions for members of Native American tribes, so counting that
+   *   wait would single out their quotes.
+   * @throws {Failure} `unavailable`, or `malformed-parameter` for a token that no write has returned
    */
   async open(
     org: string,

@@ -71,8 +71,9 @@ export class QuoteCheck {
       if (!isSuspect(cell)) continue;
       const share = this.#measureRowInside(cell, texts, at);
       if (share >= 1 && mayRefuse && !this.#listsCodes(cell)) {
-        // If the record is valid CSV, a line of the cell that is wider than the header does not prove that a row was
-        // swallowed. So such lines are blanked, and the remaining lines are measured again.
+        // In valid CSV, a line with more values than the table has columns may be a list that belongs in the cell, such
+        // as `5,10,15,20,25,30` in a table of four columns. So refuse the table only if the cell still seems to contain
+        // a row after such lines are blanked.
         const evidence = isMalformed(cells) ? cell : this.#blankWideLines(cell);
         if (this.#measureRowInside(evidence, texts, at) >= 1) return toRefusal(at);
       }
@@ -89,7 +90,11 @@ export class QuoteCheck {
     return spanning === -1 ? undefined : toWarning(spanning);
   }
 
-  /** Whether a cell is one list of codes, or has only such lists and sentences below its first line. */
+  /**
+   * Whether a cell's delimiters separate codes, as in "Counties:\n48201,48157,48339", and not the cells of a swallowed
+   * row. Below the first line, every line with several values must be a list of codes. If there is no such line, the
+   * whole cell must be one list, as in "48201,48157\n48339".
+   */
   #listsCodes(cell: string): boolean {
     // A list may follow a label, such as "Billing codes:".
     const lines = cell.split(lineBreak).map((line) => this.#split(line.replace(/^[a-z ]+: */i, '')));
@@ -114,8 +119,8 @@ export class QuoteCheck {
     const lines = cell.split(lineBreak).map((line) => this.#split(line));
     const [ownRow = [], ...laterRows] = toRowsWithoutMarks(lines, texts, at);
     if (laterRows.length === 0) return 0;
-    // If the cell's first line completes its own row, the remaining lines may together be one swallowed row that has
-    // line breaks in its cells.
+    // A swallowed row may itself span lines. In a table of four columns, take the record `A,"x,1,2\nB,y\nz,3,4"`. Its
+    // first line is a complete row, so the other lines are also tried as one row: `B,yz,3,4`.
     const completesRow = ownRow.length > at + 1 && ownRow.length === this.#width;
     const unbroken = completesRow
       ? [this.#split(laterRows.map((row) => row.join(this.#delimiter)).join(''))]

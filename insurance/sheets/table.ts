@@ -29,9 +29,10 @@ export interface Table {
   /** The first rows, among which the header must be. */
   readonly beginning: Rows;
   /**
-   * Yields all rows from the first, including blank ones.
+   * Yields all rows in batches, starting at the first row and including blank ones.
    *
-   * @param endsRow whether a cell shows that the rest of its row is not needed. A sheet saves time by leaving it out
+   * @param endsRow returns true for a cell after which the caller needs no more of the row, such as the code of an
+   *   unwanted state. The reader of a workbook may then skip the row's remaining cells to save time.
    */
   batches(endsRow?: EndsRow): AsyncIterable<Rows> | Iterable<Rows>;
 }
@@ -54,8 +55,9 @@ export function openTables(file: NamedFile): Promise<readonly Table[] | undefine
 }
 
 /**
- * Like `openTables`, but for plan files. A cell may be a list, such as `MN; WI; ND`, so a CSV file's delimiter is less
- * certain. A workbook's cells are annotated, as `readWorkbook` describes.
+ * Like `openTables`, but for files of insurance plans, with two differences:
+ * - Detection of the CSV delimiter allows for lists in cells, such as `MN; WI; ND` in a comma-separated file.
+ * - A workbook's cells also report what their plain text loses: a superscript, a struck-out part, or a time of day.
  */
 export function openPlanTables(file: NamedFile): Promise<readonly Table[] | undefined> {
   return openFile(file, true);

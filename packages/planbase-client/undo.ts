@@ -51,7 +51,10 @@ export interface UndoResult {
   /** The number of plans that were already undone. */
   readonly unchanged: number;
   readonly conflicts: readonly UndoConflict[];
-  /** What else the undo leaves as it is, such as writes that the history has lost. */
+  /**
+   * Messages about what the undo may not reverse, apart from `conflicts`. For example, a write cannot be undone if it
+   * is missing from the revision history.
+   */
   readonly warnings: readonly string[];
 }
 

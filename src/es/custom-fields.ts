@@ -1,4 +1,7 @@
-/** Lists the names that an organization uses in a map, such as `custom`, with the types of their values. */
+/**
+ * Lists the names and value types of an organization's custom fields. These fields are in maps: objects whose keys the
+ * user chooses, such as a plan's `custom`. For `custom: { starRating: 4 }`, the name is `starRating`.
+ */
 import type { Aggregation, Query, Search } from './client.ts';
 import { entriesPath, toEntryField, type ValueType } from './entries.ts';
 import { ofOrg } from './lists/clauses.ts';
@@ -33,7 +36,8 @@ type Bounds = Omit<PageBounds, 'limit'>;
  * `indexed-fields.ts`). Throws like `readHits`.
  */
 export async function listUsedNames(search: Search, wanted: WantedNames, bounds: Bounds): Promise<UsedNames> {
-  // An empty index of an earlier version meets that requirement, too, but its mapping would make the aggregation fail.
+  // An index from before 1.6.0 can get here if it has no plans, because then no plan lacks `entryForms`. Its mapping
+  // would make the aggregation fail, so return early if there is nothing to aggregate.
   if (!search.fields.has('entryForms')) {
     const [owners] = await countEach(search, toOwners(wanted), [{ match_all: {} }], bounds);
     if (owners === 0) return { names: [], isComplete: true };

@@ -10,11 +10,14 @@ import { findEarlier, findHistoryScope, findRevision } from './revisions.ts';
 const maxLinks = 50;
 
 /**
- * Reads the revision that a plan had at a time, if any, or returns a 404 problem if that cannot be known.
+ * Reads the revision that a plan had at the time `atMs`, if any. Returns a 404 problem if a missing revision makes the
+ * answer unknown. Throws `Failure`.
  *
- * Since 1.2.0, a revision links to the one that it replaced (`base`), but a deletion breaks that chain. So this
- * searches the history first, and then checks that the links from the next revision, or else from the current one, lead
- * back to the result. Throws `Failure`.
+ * Neither of the two sources is enough alone. The history (the index of all revisions) can be searched by time, but may
+ * lack revisions. Since 1.2.0, each revision also links to the one that it replaced (`base`), but a deletion can break
+ * that chain. So this function first searches the history for a candidate. It then follows the links backward, to find
+ * any revision that the search has missed. It starts at the revision after the candidate, or at the current revision if
+ * the history has no later one.
  */
 export async function findAsOf(
   context: Context,

@@ -1,3 +1,4 @@
+/** Problems (error responses) that several operations return. */
 import type { Principal } from '../auth/principal.ts';
 import { tree } from '../es/generated/tree.ts';
 import { listNodes } from '../plan/document/tree.ts';
@@ -7,7 +8,6 @@ import type { Clash } from '../store/commit.ts';
 import { entityTag } from './revision-names.ts';
 
 /** The 404 response for an unknown plan. */
-
 export const notFound = () => problem('not-found', { detail: 'There is no plan with this objectId.' });
 
 /** @param faults the plan's faults that no schema can express */

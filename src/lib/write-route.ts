@@ -11,7 +11,11 @@ export interface WriteRoute {
   readonly text: string;
 }
 
-/** Half of the default `SWEEP_AFTER_MS`, after which consumers take a write from Redis without its message. */
+/**
+ * The longest delay between commit and delivery for which a write is assumed to have gone through RabbitMQ. If no
+ * message arrives within `SWEEP_AFTER_MS`, a consumer takes the write directly from Redis, so a late delivery does not
+ * prove that the queue works. This limit is half of that setting's default.
+ */
 const maxQueuedMs = 4_000;
 
 /** @param timeline the timeline of a write that has become searchable */

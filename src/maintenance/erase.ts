@@ -42,8 +42,9 @@ export async function eraseHistory(
   { isPreview, signal }: { readonly isPreview: boolean; readonly signal: AbortSignal },
 ): Promise<Record<Fate, number>> {
   await untilComplete(store, signal);
-  // No revision up to `trimmed` is in the stream, so those can be erased. Either they were trimmed from it, or they
-  // were written before Redis lost all its data. `readBirth` returns the first number that the current Redis issued.
+  // No revision up to `trimmed` is in the stream, so those can be erased unless they are `needed`. Either they were
+  // trimmed from the stream, or they belong to an earlier store whose data was lost. The latter are below this store's
+  // first sequence number, which `readBirth` returns.
   const trimmed = Math.max((await readFirstChanges(store)).position, Number(await readBirth(store)) - 1);
   // API processes may serve trimmed changes from memory for up to `freshMs`, so do not return before that.
   const forgotten = isPreview ? undefined : Bun.sleep(freshMs);

@@ -35,8 +35,8 @@ export async function setOnce({ redis, names }: Store, field: string, value: str
 }
 
 /**
- * Returns the first revision number that this Redis has issued. Lower revisions come from a Redis whose data was lost.
- * Throws `Failure('unavailable')`.
+ * Returns the store's first sequence number, or '0' if none is recorded. Restoring a backup keeps this number, even in
+ * a new Redis. Lower revisions belong to an earlier store whose data was lost. Throws `Failure('unavailable')`.
  */
 export async function readBirth({ redis, names }: Store): Promise<string> {
   return (await mapRedisErrors(redis.hget(names.state, 'born'))) ?? '0';

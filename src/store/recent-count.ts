@@ -1,7 +1,10 @@
 import type { Redis } from 'ioredis';
 import type { Replicas } from './barrier.ts';
 
-/** A count of replicas is not used beyond this age, because another replica may have become eligible for promotion. */
+/**
+ * Maximum age of the cached number of Redis replicas. That number decides how many replicas must confirm a write. An
+ * old count may miss a new replica, which a failover could then make the primary although it lacks the write.
+ */
 const validMs = 1_000;
 /** Age at which the replicas are counted again, in the background. */
 const renewMs = 300;

@@ -55,7 +55,10 @@ export class Landscape {
   readonly states = new Map<string, Map<string, CountyRows>>();
   /** The IDs of plans that have a row with an unreadable county, and so could be listed in any county. */
   readonly unplaced = new Set<string>();
-  /** The last offer of each plan in each rating area. */
+  /**
+   * The most recently parsed row for each plan, rating area (price region), and year. A plan's rows for the counties of
+   * one area usually have the same amounts, and then share this object to save memory.
+   */
   readonly #offers = new Map<string, LandscapePlan>();
   /** Caches parsed deductibles and maximums: a few hundred distinct texts fill millions of cells. */
   readonly #limits = new Map<string, number>();

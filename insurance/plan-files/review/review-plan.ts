@@ -38,7 +38,10 @@ export interface ReviewedPlan {
   readonly findings: readonly EditFinding[];
   /** Whether it is new, and quotes omit it because it has no rates. */
   readonly isUnquoted?: boolean;
-  /** Whether the file would add or change the plan, but the whole change is held back. */
+  /**
+   * Whether the import writes nothing of this plan because something prevents it, such as a missing required value or a
+   * conflict with a later edit.
+   */
   readonly isHeld?: boolean;
   /** Whether the file names the revision that it is based on. Only then can later edits be merged with it. */
   readonly hasRevision?: boolean;

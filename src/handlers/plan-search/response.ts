@@ -10,7 +10,10 @@ import { indexName } from './search-lines.ts';
 /** A search that Elasticsearch has answered. */
 export interface Searched {
   readonly search: PlanSearch;
-  /** The answer to its first request, which has the total and the aggregations. */
+  /**
+   * Elasticsearch's first response, which has the total and the aggregations. Fetching all hits of a page may take
+   * further requests.
+   */
   readonly found: FoundOnShards;
   readonly hits: readonly Serialized[];
   /** How many hits are left out because their revision is unavailable. */

@@ -102,8 +102,9 @@ export function refuseAll(writes: readonly RequestedWrite[], refusals: readonly 
 }
 
 /**
- * Points a write's faults into the transaction's body. Only a `put` contains its plan, so for other actions, the
- * pointer into the plan becomes part of the message.
+ * Returns the errors of one refused write, with JSON Pointers into the transaction's request body. For example, if the
+ * first write is a `put`, an error at `/name` of its plan gets the pointer `/writes/0/plan/name`. Other actions have no
+ * plan in the request. So for a `patch`, the pointer is `/writes/0/patch`, and the message begins with `/name`.
  */
 function locate(
   write: string,

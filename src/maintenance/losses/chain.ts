@@ -25,7 +25,8 @@ export class Chain {
   #last: Skip;
 
   /**
-   * @param born the first sequence number that this Redis issued; it has lost all lower revisions
+   * @param born the store's first sequence number, which a restore from a backup keeps. Lower revisions belong to an
+   *   earlier store whose data was lost.
    * @param highest the highest revision that will be added
    */
   constructor({ head, born, highest }: Readonly<Record<'head' | 'born' | 'highest', number>>) {

@@ -54,11 +54,11 @@ export class Feed implements Follower {
   }
 
   /**
-   * Returns the next changes after the position, at most `max`. Throws `Failure('unavailable')` if they are not in
-   * memory and Redis is unreachable.
+   * Returns the next changes after the position, at most `max`. Reads from Redis if memory cannot answer, because it
+   * lacks the changes or may be out of date. Throws `Failure('unavailable')` if Redis is then unreachable.
    *
    * @param isSubscribed whether the client gets later changes as they arrive. Any other client must find its own writes
-   * in this answer. So its read goes to Redis while memory lacks a commit of this process.
+   *   in this answer. So its read goes to Redis while memory lacks a commit of this process.
    */
   async read(caller: Caller, position: number, max: MaxRead, isSubscribed = false): Promise<Page> {
     const isComplete = isSubscribed || this.#store.cache?.isBehind !== true;

@@ -27,8 +27,13 @@ end
 
 -- ARGV: maximum number of pending plans.
 --
--- Returns the name of the live index, the buckets with pending plans, and the hash of counts and checksums. Returns an
--- empty list if more plans are pending, or if plans are still being added to `backfill` (see pending.lua).
+-- Returns what the search index should contain, as a list of:
+-- - the name of the index that serves searches
+-- - the buckets that have pending plans, and so may differ from the index for now
+-- - the document counts and checksums of all buckets, as alternating fields and values
+--
+-- Returns an empty list if the number of pending plans exceeds the maximum, or while plans are still being queued to
+-- fill a new index (see pending.lua).
 function api.drift_sums(_, args)
   if redis.call('ZCARD', PENDING) > tonumber(args[1]) or seeding() then return {} end
   local moving, seen = {}, {}
@@ -40,10 +45,15 @@ function api.drift_sums(_, args)
   return { text(redis.call('HGET', STATE, 'live')), moving, redis.call('HGETALL', BUCKETS) }
 end
 
--- ARGV: after, upTo (revisions), limit, bytes, then buckets, or none for all.
+-- ARGV:
+-- - `after`: the revision after which to start
+-- - `upTo`: the last revision to include
+-- - maximum number of plans to read
+-- - maximum bytes of bodies
+-- - the remaining arguments: the buckets whose plans to return, or none for all buckets
 --
--- Reads the next existing plans by revision, above `after` and up to `upTo`. Returns the last revision that was read,
--- then the plans of these buckets as plan_states does; an empty list at the end.
+-- Reads a page of existing plans in order of revision. Returns a flat list: the `after` for the next page, followed by
+-- the values of plan_states for the plans in the given buckets. Returns an empty list if the range has no plans.
 function api.audit_page(_, args)
   local wanted = {}
   for i = 5, #args do wanted[tonumber(args[i])] = true end
@@ -63,18 +73,24 @@ function api.audit_page(_, args)
   return { digits(tonumber(reached)), unpack(states) }
 end
 
--- ARGV: bytes, plans.
+-- ARGV: maximum bytes of bodies, followed by plan IDs.
 --
--- Returns plan_states for as many of these plans as fit into `bytes`.
+-- Returns the values of plan_states for as many of these plans as fit into that size, but for at least one.
 function api.audit_plans(_, args)
   local plans = { unpack(args, 2) }
   return plan_states(plans, tonumber(args[1]))
 end
 
--- ARGV: after, upTo (revisions), limit.
+-- ARGV:
+-- - `after`: the revision after which to start
+-- - `upTo`: the last revision to include
+-- - maximum number of stream entries to read
 --
--- Reads the next entries of the stream, above `after` and up to `upTo`. Returns the last revision that was read and the
--- number of entries, then revision and plan of each that the history must have; an empty list at the end.
+-- Lists revisions that should be in the history, the index of all revisions. It reads a page of the stream, and skips
+-- revisions that still wait to be indexed there, or were rejected.
+--
+-- Returns {last revision read, number of entries read, revision, plan ID, revision, plan ID, ...}, or an empty list if
+-- the range has no entries.
 function api.audit_history(_, args)
   local found = redis.call('XRANGE', CHANGES, '(' .. args[1] .. '-0', args[2] .. '-0', 'COUNT', args[3])
   local answer = {}

@@ -26,7 +26,7 @@ local function backlog_key()
   return ROOT .. 'lease:backlog'
 end
 
--- ARGV: revision, milliseconds.
+-- ARGV: a revision, and the report's lifetime in milliseconds.
 --
 -- Records that a consumer has reached this revision in its backlog of messages. The report expires after the given
 -- time.
@@ -79,12 +79,18 @@ local function end_refill_if_done()
   if state[1] and not state[2] and redis.call('ZCOUNT', PENDING, 0, 0) == 0 then redis.call('HDEL', STATE, 'refilling') end
 end
 
--- ARGV: limit, claimUs, ageUs, the longest claimUs of any consumer (or empty), the limit for overdue plans, then plan
--- and claim of plans that the caller gives back.
+-- ARGV:
+-- - maximum number of plans to claim
+-- - the duration of the claim, in microseconds
+-- - how long a plan must be pending to be overdue, in microseconds
+-- - the longest duration of any consumer's claims, in microseconds, or empty
+-- - maximum number of overdue plans to claim
+-- - the remaining arguments: pairs of a plan ID and its claim, for plans that the caller gives back
 --
 -- Claims plans that must be written: requested ones, those that a new index still needs (`backfill`), and overdue ones.
--- A plan whose claim has expired is claimed alone, because it may crash its consumer. Returns the claim, the
--- microseconds until more may be due, the number of overdue plans, and the plans.
+-- A plan whose claim has expired is claimed alone, because it may crash its consumer.
+--
+-- Returns {claim, microseconds until more plans may be due, number of overdue plans claimed, plan ID, plan ID, ...}.
 function api.claim(_, args)
   local limit, age_us, now = tonumber(args[1]), tonumber(args[3]), now_us()
   local before = now - age_us

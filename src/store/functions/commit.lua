@@ -411,6 +411,7 @@ do
     return answer
   end
 
+  -- Commits one write. Its arguments are:
   -- - envelope: JSON of {id, deadlineMs, operation: create | replace | patch | check | delete, plan, org?, count,
   --   ifMatch?, ifNoneMatch?, base?, idempotency?: {key, fingerprint, owner}, upsert?, actor, statedByClient?, trace,
   --   facts?, waits, streamBytes, maxPlans?, tight?, caller: {org?, all}}
@@ -434,7 +435,7 @@ do
     check_plan = check_plan, check_objects = check_objects, check_room = check_room, write = write,
     save_state = save_state, describe_error = describe_error }
 
-  -- ARGV: envelope, body and objects of each commit.
+  -- ARGV: three arguments for each commit: `envelope`, `body`, and `objects`, as commit_one describes them.
   --
   -- Executes the commits one after the other, and returns a JSON list of their results. An unexpected error in one
   -- commit becomes its `error`, and does not affect the others.
@@ -465,17 +466,26 @@ do
     return revision
   end
 
-  -- ARGV: plan, its revision when it was read, a version in the index.
+  -- ARGV:
+  -- - a plan ID
+  -- - the plan's revision when the caller read it
+  -- - a document version in the search index
   --
-  -- Recommits the plan at a revision above both.
+  -- Commits the plan again, unchanged, at a revision above both numbers. Returns the new revision, or '' if the plan
+  -- has changed since the caller read it.
   function api.touch(_, args)
     return write_again({ plan = args[1], above = tonumber(args[3]) }, args[2], read_state())
   end
 
-  -- ARGV: plan, its revision when it was read, organization, reason, limit of the stream in bytes.
+  -- ARGV:
+  -- - a plan ID
+  -- - the plan's revision when the caller read it
+  -- - the plan's organization
+  -- - the reason to record with the new revision
+  -- - maximum bytes of the stream
   --
-  -- Recommits the plan with that reason, or commits a deletion if it does not exist. Returns `full` if the stream has
-  -- no room.
+  -- Commits the plan again, unchanged, or commits a deletion if it does not exist. Returns the new revision, `full` if
+  -- the stream has no room, or '' if the plan has changed since the caller read it.
   function api.confirm_plan(_, args)
     local change, state = { plan = args[1], statedByClient = { reason = args[4] } }, read_state()
     if check_room({ streamBytes = tonumber(args[5]) }, state, args[3], 0, 0) then return 'full' end

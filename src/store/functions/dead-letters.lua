@@ -37,9 +37,12 @@ local function dead_letter_bytes(summary, message)
   return #summary + #message + 512
 end
 
--- ARGV: id, queue, plan, revision, summary, message (JSON), maximum number of letters, maximum bytes.
+-- ARGV:
+-- - the letter's ID, queue, plan ID, revision, summary (JSON), and message (JSON), as six arguments
+-- - maximum number of stored letters
+-- - maximum bytes of all stored letters
 --
--- Returns `stored`, `kept` if it was stored before, or `full` if there is no room.
+-- Stores the letter. Returns `stored`, `kept` if it was stored before, or `full` if there is no room.
 function api.store_dead_letter(_, args)
   local id, queue, plan, revision, summary, message = unpack(args, 1, 6)
   if redis.call('EXISTS', dead_letter_key(id)) == 1 then return 'kept' end
@@ -52,7 +55,11 @@ function api.store_dead_letter(_, args)
   return 'stored'
 end
 
--- ARGV: revision, reason, plan, then id, summary and message of its dead letter.
+-- ARGV:
+-- - a revision that the history (the index of all revisions) has rejected
+-- - the reason for the rejection
+-- - the plan's ID
+-- - the dead letter's ID, summary (JSON), and message (JSON), as three arguments
 --
 -- Moves a revision from pending to failed, and stores the letter. Does nothing if it is not pending, because the
 -- history has it already. These letters need no limit of their own, because each failed revision stays in the Redis
@@ -68,9 +75,12 @@ function api.fail_history(_, args)
   return 1
 end
 
--- ARGV: queue or empty, number from which to continue, limit.
+-- ARGV:
+-- - a queue, or empty for all queues
+-- - the sequence number after which to start
+-- - maximum number of letters
 --
--- Returns number and summary of each letter, in the order in which they were stored.
+-- Returns a flat list with each letter's sequence number and summary, in the order in which the letters were stored.
 function api.list_dead_letters(_, args)
   local found = redis.call('ZRANGE', dead_letters_of(args[1]), '(' .. args[2], '+inf', 'BYSCORE', 'LIMIT', 0, args[3])
   local answer = {}
@@ -93,7 +103,7 @@ local function store_rejection(plan, revision, reason, attempts)
     math.huge })
 end
 
--- ARGV: id.
+-- ARGV: the letter's ID.
 --
 -- Makes the plan or revision of a letter pending again, and removes the letter. A failed plan gets back its former
 -- score in PENDING, its oldest unsearchable revision. Returns 1; 0 if there is no such letter, or its message is
@@ -113,7 +123,7 @@ function api.redrive_dead_letter(_, args)
   return remove_dead_letter(args[1])
 end
 
--- ARGV: id.
+-- ARGV: the letter's ID.
 --
 -- Returns 0 if there is no such letter. Dropping the letter of a revision that the history has rejected abandons the
 -- revision, which then no longer prevents trimming.

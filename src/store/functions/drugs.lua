@@ -10,9 +10,14 @@ do
   local MAX_MARKET_FIELDS = 100
   local MAX_MARKET_BYTES = 16 * 1024 * 1024
 
-  -- ARGV: org, '1' if memory is tight (or empty), field, and its JSON, or empty to remove it.
+  -- ARGV:
+  -- - an organization
+  -- - '1' if Redis is short of memory, or else empty
+  -- - a field of `drugs:<org>`
+  -- - the field's new JSON, or empty to remove the field
   --
-  -- Returns like `declare_market`.
+  -- Returns the write's sequence number. A refused write returns `limit` if it would exceed one of the limits above, or
+  -- `memory` if the field would grow while Redis is short of memory.
   function api.write_drugs(_, args)
     local key, field, json = ROOT .. 'drugs:' .. args[1], args[3], args[4]
     if json == '' then
@@ -37,16 +42,16 @@ do
     return number
   end
 
-  -- ARGV: org and field.
+  -- ARGV: an organization, and a field of `drugs:<org>`.
   --
-  -- Returns its JSON, or nil.
+  -- Returns the field's JSON, or nil if there is no such field.
   function api.read_drugs(_, args)
     return redis.call('HGET', ROOT .. 'drugs:' .. args[1], args[2])
   end
 
-  -- ARGV: org, and <state>:<year>: of a market.
+  -- ARGV: an organization, and a market's prefix, such as `TX:2026:`.
   --
-  -- Returns the fields of its insurers.
+  -- Returns the names of the fields with that prefix, one for each insurer that has drug lists in the market.
   function api.list_drugs(_, args)
     local fields = {}
     for _, field in ipairs(redis.call('HKEYS', ROOT .. 'drugs:' .. args[1])) do

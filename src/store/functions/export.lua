@@ -1,9 +1,15 @@
 -- Reads for an export or a manifest (a list of plan IDs and revisions), a page at a time.
 
--- ARGV: org, all ('1' or empty), after, upTo (revisions), plans, bytes.
+-- ARGV:
+-- - the caller's organization
+-- - '1' if the caller may see all organizations, or else empty
+-- - `after`: the revision after which to start
+-- - `upTo`: the last revision to include
+-- - maximum number of plans
+-- - maximum bytes of bodies, which only a page with a single plan may exceed
 --
--- Reads the next plans that the caller may see by revision, above `after` and up to `upTo`: at most `plans`, and at
--- most `bytes` of bodies unless it is one plan. Returns the revision and the body of each; an empty list at the end.
+-- Reads a page of the plans that the caller may see, in order of revision. Returns a flat list with each plan's
+-- revision and body. The list is empty if the range has no such plans.
 function api.page(_, args)
   local org, all, after, up_to, count, left = args[1], args[2] == '1', args[3], args[4], args[5], tonumber(args[6])
   local plans = all and PLANS or plans_of(org)
@@ -18,9 +24,14 @@ function api.page(_, args)
   return answer
 end
 
--- ARGV: org, all ('1' or empty), after (a revision), maximum number of plans.
+-- ARGV:
+-- - the caller's organization
+-- - '1' if the caller may see all organizations, or else empty
+-- - the revision after which to start
+-- - maximum number of plans
 --
--- Returns the store's newest revision, then the id and the revision of the next plans that the caller may see.
+-- Lists a page of the plans that the caller may see, in order of revision.
+-- Returns {the store's newest revision, {plan ID, revision, plan ID, revision, ...}}.
 function api.manifest(_, args)
   local plans = args[2] == '1' and PLANS or plans_of(args[1])
   local found = redis.call('ZRANGEBYSCORE', plans, '(' .. args[3], '+inf', 'WITHSCORES', 'LIMIT', 0, args[4])

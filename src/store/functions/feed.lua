@@ -31,14 +31,19 @@ do
     return entries
   end
 
-  -- ARGV: org, all ('1' or empty), position, changes, bytes, and optionally `facts` to get each change's facts (extra
-  -- details, such as the writer's name) after its body.
+  -- ARGV:
+  -- - the caller's organization
+  -- - '1' if the caller may see all organizations, or else empty
+  -- - the position after which to start
+  -- - maximum number of changes
+  -- - maximum bytes, which only a page with a single change may exceed
+  -- - optionally `facts`, to get each change's extra details, such as the writer's name, after its body
   --
-  -- Reads the next changes that the caller may see, including unreadable ones: at most `changes`, and at most `bytes`,
-  -- which only a single change may exceed. Returns one of:
-  --   `changes`, the new position, '1' if there are more, then revision, change and body (empty for a deletion) of each
-  --   `lost`, the oldest position from which all changes are available
-  --   `future`, if the position was never assigned
+  -- Reads the next changes that the caller may see, including those whose metadata is damaged. Returns one of:
+  -- - {'changes', new position, '1' if more changes follow or else '', ...}. The list continues with each change's
+  --   revision, metadata (JSON), and body. A deletion has an empty body.
+  -- - {'lost', the oldest position from which all changes are available}
+  -- - {'future'}, if the position was never assigned
   function api.feed_page(_, args)
     local org, all, position, count, left = args[1], args[2] == '1', args[3], tonumber(args[4]), tonumber(args[5])
     local head, refused = head_for(position)

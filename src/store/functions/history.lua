@@ -47,11 +47,20 @@ local function next_of_history(org, max)
   end
 end
 
--- ARGV: limit, bytes, claimUs.
+-- ARGV:
+-- - maximum number of revisions
+-- - a budget for their bodies, in bytes
+-- - the duration of the claim, in microseconds
 --
--- Claims organizations, those that have waited longest first, and returns the oldest revisions of each: an equal share
--- of the limit and of the bytes of bodies, at least one. The answer is the claim, the epoch of the history, the newest
--- revision of the stream, the number of pending revisions, and the entries of the claimed ones, with their bodies.
+-- Claims organizations, starting with those that have waited longest, and reads their oldest pending revisions. The
+-- organizations share both limits equally, but each claimed organization gets at least one revision.
+--
+-- Returns a list of:
+-- - the claim, which is identified by the time at which it expires
+-- - the history's epoch
+-- - the stream's newest revision
+-- - the total number of pending revisions
+-- - the remaining values: the stream entry of each revision that was read, including its body
 function api.claim_history(_, args)
   retry_failed_history_page()
   local oldest = redis.call('ZRANGE', PENDING_HISTORY, 0, 0)[1]
@@ -92,10 +101,13 @@ function api.claim_history(_, args)
   return answer
 end
 
--- ARGV: epoch of the history before the write, claim (or empty), then revision and organization (or empty) of each
--- stored revision.
+-- ARGV:
+-- - the history's epoch before the caller wrote to the index
+-- - the caller's claim, or empty
+-- - the remaining arguments: pairs of a written revision and its organization (or empty)
 --
--- Marks them as stored, unless the epoch has changed, because their index may be lost. Then ends the claim.
+-- Marks the revisions as stored, and ends the claim. If the epoch has changed, it only ends the claim, because the
+-- revisions may have gone to an index that is now lost.
 function api.mark_history(_, args)
   local epoch, claim = table.remove(args, 1), table.remove(args, 1)
   if epoch == text(redis.call('HGET', STATE, 'historyEpoch')) then
@@ -121,9 +133,10 @@ function api.mark_history(_, args)
   end
 end
 
--- ARGV: plan, and two revisions.
+-- ARGV: a plan ID, a lower revision, and a higher revision.
 --
--- Returns 1 if the history has rejected a revision of the plan between them, or has rejected too many to tell.
+-- Returns 1 if the history has rejected a revision of the plan strictly between the two. Also returns 1 if that range
+-- has too many rejected revisions to check. Otherwise returns 0.
 function api.may_have_rejected(_, args)
   local failed = redis.call('ZRANGE', FAILED_HISTORY, '(' .. args[2], '(' .. args[3], 'BYSCORE', 'LIMIT', 0, HISTORY_PAGE)
   if #failed == HISTORY_PAGE then return 1 end

@@ -94,10 +94,10 @@ function api.replace_history_index(_, args)
   return before
 end
 
--- ARGV: limit.
+-- ARGV: maximum number of stream entries to read.
 --
--- Makes the next entries of the stream pending for a new index of the history. Returns their number; 0 when this is
--- complete.
+-- Makes the next entries of the stream pending for a new index of the history. Returns the number of entries read,
+-- which is 0 once none are left.
 function api.restore_history(_, args)
   local from = redis.call('HGET', STATE, 'historyFrom')
   if not from then return 0 end

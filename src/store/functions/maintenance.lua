@@ -45,7 +45,10 @@ local function remove_entries(entries)
   redis.call('XTRIM', CHANGES, 'MINID', digits(tonumber(revision_of(entries[#entries][1])) + 1))
 end
 
--- ARGV: group, keepUs, maxBytes.
+-- ARGV:
+-- - group
+-- - keepUs: how long to keep entries, in microseconds
+-- - maxBytes: the size of the stream above which younger entries are removed, too
 --
 -- Removes the oldest entries of the stream. Stops at the first one that is younger than keepUs, that the group has not
 -- acknowledged, or that the history lacks or has rejected, because such a revision is stored nowhere else. If the
@@ -94,7 +97,7 @@ function api.retire(_, args)
   return retired
 end
 
--- ARGV: group, limit.
+-- ARGV: group, and the maximum number of unacknowledged changes to check.
 --
 -- After the clock was set back, an unacknowledged change has an idle time of 0 until the clock catches up. No other
 -- relay would take it over, and the stream could not be trimmed. Claiming it for the same relay makes its idle time
@@ -110,9 +113,9 @@ end
 -- The highest allowed LEASE_MS. It is assumed for leases of 1.3.0 and earlier, which do not store their duration.
 local MAX_LEASE_MS = 600000
 
--- ARGV: name, holder, milliseconds.
+-- ARGV: the lease's name, the ID of the caller, and the lease's duration in milliseconds.
 --
--- Takes or renews a lease. Returns 0 if another holder has it.
+-- Takes or renews a lease. Returns 1, or 0 if another holder has it.
 function api.lease(_, args)
   local key = ROOT .. 'lease:' .. args[1]
   local held = redis.call('GET', key)
@@ -139,7 +142,9 @@ local function forget_leaving(plan, searchable, before, budget)
   return count, tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2] or math.huge)
 end
 
--- ARGV: limit, ageUs.
+-- ARGV:
+-- - limit: maximum number of plans to check
+-- - ageUs: how long to keep the record of a removal, in microseconds
 --
 -- Deletes expired reservations of objectIds (reserved.lua). Also deletes the records of removed objects and deleted
 -- plans, once searches reflect the removal and it is older than ageUs. Skips plans that are not indexed yet, or that
@@ -176,7 +181,10 @@ function api.forget(_, args)
   return #old
 end
 
--- ARGV: name of a hash, '1' to clear it first (or empty), then fields and values.
+-- ARGV:
+-- - the name of a hash, without the store's prefix
+-- - '1' to clear the hash first, or else empty
+-- - the remaining arguments: pairs of a field and its value
 --
 -- Stores what processes report, even while Redis has no memory for other writes.
 function api.set_notes(_, args)

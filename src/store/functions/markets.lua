@@ -62,11 +62,15 @@ do
     return (count == 0 or measure(org, parts)) and parts or nil
   end
 
-  -- ARGV: org, '1' if memory is tight (or empty), the field of the market's optional plans, the ids that leave that
-  -- list as JSON, then the field and JSON of each part.
+  -- ARGV:
+  -- - an organization
+  -- - '1' if Redis is short of memory, or else empty
+  -- - the field of `markets:<org>` that lists the market's optional plans
+  -- - the plan IDs to remove from that list, as JSON; ignored if this call also replaces the list
+  -- - the remaining arguments: pairs of a field and its new JSON, where `[]` removes the field
   --
-  -- Returns the number of the write; or, without writing, `limit` if the organization would exceed its limits, and
-  -- `memory` if its declarations would grow while memory is tight.
+  -- Returns the write's sequence number. A refused write returns `limit` if the organization would exceed its limits,
+  -- or `memory` if its declarations would grow while Redis is short of memory.
   function api.declare_market(_, args)
     local org, optional, parts = args[1], args[3], to_table({ unpack(args, 5) })
     if not parts[optional] and args[4] ~= '[]' and redis.call('HEXISTS', markets_of(org), optional) == 1 then
@@ -81,16 +85,16 @@ do
     return number
   end
 
-  -- ARGV: org, and fields.
+  -- ARGV: an organization, followed by fields of `markets:<org>`.
   --
-  -- Returns the JSON of each; nil for those that are not declared.
+  -- Returns a list with each field's JSON, or with nil in its place if the field does not exist.
   function api.read_market(_, args)
     return redis.call('HMGET', markets_of(args[1]), unpack(args, 2))
   end
 
-  -- ARGV: org, state, maximum number of years.
+  -- ARGV: an organization, a state such as `TX`, and the maximum number of years.
   --
-  -- Returns the JSON of its ZIP codes in the newest years, oldest first.
+  -- Returns the state's declared ZIP codes for the latest years that have any: one JSON text per year, oldest first.
   function api.read_zip_codes(_, args)
     local key, fields = markets_of(args[1]), {}
     for _, field in ipairs(redis.call('HKEYS', key)) do
@@ -103,9 +107,12 @@ do
 
   -- ARGV: org, or empty for all.
   --
-  -- Returns the store's last sequence number, its newest revision, a revision after which the organization has no
-  -- change, the sequence number of its last write of a declaration or of drug data, and the search index's epoch, which
-  -- changes whenever the index is replaced.
+  -- Returns a list of:
+  -- - the store's last sequence number
+  -- - the store's newest revision
+  -- - a revision after which none of the organization's plans has changed
+  -- - the sequence number of the organization's last write of a declaration or of drug data
+  -- - the search index's epoch, a number that changes whenever the index is replaced
   function api.market_state(_, args)
     local org = args[1]
     local state = redis.call('HMGET', STATE, 'number', 'head', 'epoch')
@@ -119,11 +126,13 @@ do
     return { state[1] or '0', head, newest, redis.call('HGET', ROOT .. 'markets', org) or '0', state[3] or '0' }
   end
 
-  -- ARGV: org (or empty for all), set, cursor.
+  -- ARGV: an organization (or empty for all), the name of a set, and a Redis scan cursor ('0' to start).
   --
-  -- Returns the next cursor and a page of the organization's plans in the set: `failed` (rejected by the index),
-  -- `pending` (not indexed yet), or `doubted`. The last one has all plans if a lost index is being replaced, and else
-  -- none.
+  -- Lists a page of the organization's plans that the search index may lack. Returns {next cursor, {plan IDs}}. The
+  -- sets are:
+  -- - `failed`: plans that the index has rejected
+  -- - `pending`: plans whose latest change is not indexed yet
+  -- - `doubted`: all plans while they are being queued for the replacement of a lost index, and otherwise none
   function api.unindexed(_, args)
     local org, set, cursor = args[1], args[2], args[3]
     local command, key = 'ZSCAN', org == '' and PENDING or pending_of(org)

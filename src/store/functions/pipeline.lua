@@ -25,7 +25,7 @@ local function unannounced(group)
   end
 end
 
--- ARGV: group of the relays.
+-- ARGV: the Redis consumer group of the relays, the processes that publish changes to RabbitMQ.
 --
 -- Returns JSON, with revisions as strings.
 function api.pipeline(_, args)

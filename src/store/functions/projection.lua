@@ -7,7 +7,10 @@
 -- without a message. A repair rewrites a plan and deletes its stray documents, and each request for one has a new
 -- token. The epoch is a number that changes whenever the generations in use do.
 
--- ARGV: group, milliseconds since the announcement, then revision and plan of each change.
+-- ARGV:
+-- - the relays' consumer group in Redis
+-- - milliseconds since the announcement
+-- - the remaining arguments: pairs of a revision and a plan ID, one pair for each announced change
 --
 -- Acknowledges the changes, and stores the time of the announcement in each plan that has not changed since.
 function api.announced(_, args)
@@ -48,11 +51,14 @@ local function is_done(plan)
   return not redis.call('ZSCORE', PENDING, plan) and redis.call('HEXISTS', REPAIR, plan) == 0 and not needs_backfill(plan)
 end
 
--- ARGV: bytes, then for each plan its id, and '1' for a later attempt, 'claim' for the first one under a claim, or an
--- empty string.
+-- ARGV:
+-- - a budget for the result, in bytes
+-- - the remaining arguments: pairs of a plan ID and the kind of attempt to index it. The kind is '1' for a repeated
+--   attempt, 'claim' for a first attempt under a claim, and empty for any other first attempt.
 --
--- Returns each plan's present state (see `snapshot`), or an empty string if the plan needs no write. Stops after
--- `bytes` of bodies and removed objects, which count as 64 bytes each, but returns at least one plan.
+-- Returns a list with each plan's present state (see `snapshot`), or with '' if the plan needs no write. The list ends
+-- early when the budget is used up, but has at least one plan. A body counts with its size, and each removed object as
+-- 64 bytes.
 function api.present(_, args)
   local state = redis.call('HMGET', STATE, 'epoch', 'live', 'next')
   local left = tonumber(args[1])
@@ -229,10 +235,16 @@ function api.fail_plan(_, args)
   return fail(seen.plan, found, seen) and 1 or 0
 end
 
--- ARGV: plans.
+-- ARGV: plan IDs.
 --
--- Returns for each org, revision ('0' if it is unknown), searchable revision, '1' if pending, entry in FAILED, trace,
--- time of the commit, and the times of TIMES. With a score of 0, no revision counts as searchable.
+-- Returns a flat list with these values for each plan:
+-- - its organization
+-- - its current revision, or '0' if the plan is unknown
+-- - its searchable revision, or '0' if there is none or the index may lack the plan
+-- - '1' if it is pending, or else ''
+-- - its rejection as JSON (from FAILED), or ''
+-- - the trace context of its last commit
+-- - five times in ms: when it was committed, announced, delivered, indexed, and searchable ('' if unknown)
 function api.indexing(_, args)
   local seed, answer = seeding(), {}
   for _, plan in ipairs(args) do

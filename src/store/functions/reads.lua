@@ -4,10 +4,14 @@ local function may_see(org, all, owner)
   return all == '1' or (org ~= '' and org == owner)
 end
 
--- ARGV: objectId, org, all ('1' or empty), '1' to read the plan that contains the object, or empty if the id must be
--- that of a plan.
+-- ARGV:
+-- - an objectId
+-- - the caller's organization
+-- - '1' if the caller may see all organizations, or else empty
+-- - '1' if the objectId may also name an object inside a plan, or empty if it must name a plan
 --
--- Returns id, body, revision and org of the plan; an empty list if the caller may not see it.
+-- Returns {plan ID, body, revision, organization}. Returns an empty list if the plan does not exist, or if the caller
+-- may not see it.
 function api.read_plan(_, args)
   local plan = args[4] == '1' and redis.call('HGET', OBJECTS, args[1]) or args[1]
   local key = plan_key(plan)
@@ -18,10 +22,16 @@ function api.read_plan(_, args)
   return { plan, body, fields[2], fields[1] }
 end
 
--- ARGV: org, all ('1' or empty), a number of bytes, and then pairs of a plan and a revision.
+-- ARGV:
+-- - the caller's organization
+-- - '1' if the caller may see all organizations, or else empty
+-- - a budget for the bodies, in bytes
+-- - the remaining arguments: pairs of a plan ID and a revision
 --
--- Returns for each pair the body, or only its size once the bodies so far have that many bytes. Returns 0 instead if
--- the revision is not the plan's current one, or if the caller may not see it.
+-- Returns one value for each pair:
+-- - 0, if the plan does not exist, has another revision now, or is hidden from the caller
+-- - the size of the plan's body, if the earlier bodies have used up the budget
+-- - otherwise, the body
 function api.read_current(_, args)
   local left, answer = tonumber(args[3]), {}
   for i = 4, #args, 2 do
@@ -35,9 +45,10 @@ function api.read_current(_, args)
   return answer
 end
 
--- ARGV: revision and plan of each change.
+-- ARGV: pairs of a revision and a plan ID.
 --
--- Returns the long_body of each; nil if Redis no longer has it.
+-- Reads plan bodies that are too large to be stored inside the Redis stream of changes. Returns a list with the body
+-- for each pair, or with nil in its place if Redis no longer has that body.
 function api.bodies(_, args)
   local bodies = {}
   for i = 1, #args, 2 do bodies[#bodies + 1] = long_body(args[i], args[i + 1]) end
@@ -48,9 +59,11 @@ end
 -- as pending, although the history has stored it.
 local MAX_STALE = 1000
 
--- Returns the oldest revision of an organization that the history lacks, empty if there is none; and how many stale
--- revisions were removed from the organization's list, at most `max`. If there are more stale ones, the oldest of them
--- is returned.
+-- Finds an organization's oldest revision that still waits to be stored in the history, the index of all revisions. On
+-- the way, it removes up to `max` stale revisions from the front of the organization's list.
+--
+-- Returns two values: the first revision left in the list ('' if none), and the number of revisions removed. If `max`
+-- was too low to remove all stale revisions at the front, the returned revision is itself stale.
 local function oldest_of_history(org, max)
   local key = pending_history_of(org)
   local first = redis.call('ZRANGE', key, 0, 0)[1]
@@ -67,11 +80,11 @@ local function oldest_of_history(org, max)
   return redis.call('ZRANGE', key, 0, 0)[1] or '', #stale
 end
 
--- ARGV: pairs of a projection (`search` or `history`) and an organization (or empty for all).
+-- ARGV: pairs of an index (`search` or `history`) and an organization (or empty for all).
 --
--- Returns for each the oldest revision that the projection lacks, empty if there is none. While a lost search index is
--- being replaced, this is 0. If the history lacks any, this also wakes its consumers, which would otherwise gather
--- revisions for a few seconds.
+-- Returns, for each pair, the oldest revision that waits to be written to that index, or '' if none does. While a lost
+-- search index is being replaced, the value for `search` is 0. If a revision waits for the history, this call also
+-- wakes the history's consumers, which would otherwise gather revisions for a few seconds.
 function api.oldest_pending(_, args)
   local has_doubts = redis.call('HEXISTS', STATE, 'seedDoubts') == 1
   local left, dropped = MAX_STALE, 0

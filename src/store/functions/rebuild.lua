@@ -88,9 +88,10 @@ local function end_with(live)
   retry_failed()
 end
 
--- ARGV: hash of the mapping, actor.
+-- ARGV: a hash of the index mapping, and who requests the rebuild.
 --
--- Requests a rebuild, unless there is one. Returns its id, and '1' if it is new.
+-- Requests a rebuild, and returns {its ID, '1'}. If a rebuild is already requested or running, only returns {that
+-- rebuild's ID, ''}.
 function api.rebuild_request(_, args)
   local running = redis.call('HGET', STATE, 'rebuild')
   if running then return { running, '' } end
@@ -105,7 +106,7 @@ function api.rebuild_request(_, args)
   return { id, '1' }
 end
 
--- ARGV: id.
+-- ARGV: the rebuild's ID.
 --
 -- Starts filling the next generation, whose index must exist: every consumer writes to it, and backfill writes all
 -- plans. Returns 0 if the rebuild has ended.
@@ -120,7 +121,7 @@ function api.rebuild_begin(_, args)
   return 1
 end
 
--- ARGV: id.
+-- ARGV: the rebuild's ID.
 --
 -- Closes the next generation before it becomes live: plans that it rejects from now on have failed. Returns 0 while
 -- plans must still be written or are rejected, or if the rebuild is being abandoned.
@@ -160,7 +161,7 @@ function api.adopt_generation(_, args)
   return 1
 end
 
--- ARGV: id, outcome (failed | abandoned), reason.
+-- ARGV: the rebuild's ID, its outcome (`failed` or `abandoned`), and the reason.
 --
 -- Prevents the rebuild from finishing. It ends when its index is removed, or at once if it has none yet. Returns 0 if
 -- it has ended or is being abandoned already.
@@ -177,7 +178,9 @@ function api.rebuild_abandon(_, args)
   return 1
 end
 
--- ARGV: id, '1' to request another one (or empty).
+-- ARGV:
+-- - the rebuild's ID
+-- - '1' to request a new rebuild afterward, or else empty
 --
 -- Ends an abandoned rebuild after its index was removed.
 function api.rebuild_clear(_, args)
@@ -203,9 +206,9 @@ local function find_rebuild(id)
     rejections = #rejections > 0 and rejections or nil }
 end
 
--- ARGV: id, or empty for the requested or running rebuild.
+-- ARGV: a rebuild's ID, or empty for the requested or running rebuild.
 --
--- Returns JSON; nil if there is none.
+-- Returns the result of find_rebuild as JSON, or nil if there is no such rebuild.
 function api.rebuild_read(_, args)
   local found = find_rebuild(args[1])
   return found and cjson.encode(found)

@@ -1,7 +1,9 @@
 -- Requests to write plans and revisions to Elasticsearch again. Until that is done, they are pending. A plan's score in
 -- `pending` is normally its oldest unsearchable revision. `backfill` is the queue of plans that a rebuild waits for.
 
--- ARGV: '1' to add the plans to `backfill`, too (or empty), then plans.
+-- ARGV:
+-- - '1' to also add the plans to `backfill`, or else empty
+-- - the remaining arguments: plan IDs
 --
 -- Requests a repair of each plan, even if it is unknown, or pending already: a consumer may have read it before the
 -- request. Its score in `pending` becomes 0, because no revision is known to be searchable any more. Plans that the
@@ -22,7 +24,8 @@ end
 
 -- ARGV: revisions.
 --
--- Makes those that are still in the stream pending for the history again. Returns their number.
+-- Queues the revisions to be written again to the history, the index of all revisions. Skips revisions that are no
+-- longer in the Redis stream of changes. Returns the number of queued revisions.
 function api.request_history(_, args)
   local requested = 0
   for _, revision in ipairs(args) do

@@ -5,7 +5,8 @@ local reserve, reserved_for, forget_reserved
 
 do
   local RESERVED_S = 3600
-  -- Maximum number of reservations for an organization within an hour. Ids beyond it are not reserved.
+  -- Maximum number of reservations for an organization within an hour. A call of `reserve` that exceeds the limit
+  -- reserves none of its IDs, but they still count toward the limit.
   local MAX_RESERVED = 100000
   -- Maximum number of reservations that one call deletes.
   local RESERVED_PAGE = 1000

@@ -3,8 +3,14 @@
 -- repeated.
 
 do
-  -- args: backup, id of the store, `born` (its first sequence number), the revision before the backup's first change.
-  -- Returns `data` if the store has any, and `other` if another backup was restored in part.
+  -- Begins or resumes a restore. `args` has:
+  -- - the time of the backup, which identifies it
+  -- - the ID that the restored store gets
+  -- - the original store's first sequence number (`born`)
+  -- - the revision before the backup's first change
+  --
+  -- Returns `ready` if the restore can proceed, `data` if this store already has data, or `other` if the restore of
+  -- another backup is unfinished.
   local function begin(args)
     local state = redis.call('HMGET', STATE, 'restoring', 'head')
     if state[1] then return state[1] == args[1] and 'ready' or 'other' end
@@ -16,7 +22,8 @@ do
     return 'ready'
   end
 
-  -- args: for each revision its metadata as JSON, its body and its objects.
+  -- `args` has three values for each revision: its metadata as JSON, its body, and its objectIds, separated by
+  -- newlines.
   local function write_revisions(args)
     for i = 1, #args, 3 do
       local change = cjson.decode(args[i])
@@ -51,7 +58,7 @@ do
   local steps = { begin = begin, revisions = write_revisions, letter = write_letter, market = write_field('markets:'),
     drugs = write_field('drugs:'), finish = finish }
 
-  -- ARGV: step, and its arguments.
+  -- ARGV: the name of a step in `steps`, followed by that step's arguments.
   function api.restore(_, args)
     local step = table.remove(args, 1)
     if step ~= 'begin' and redis.call('HEXISTS', STATE, 'restoring') == 0 then return end

@@ -2,10 +2,14 @@
 -- search's reservation of memory. Its owner is usually the organization that sent the search. The keys begin with
 -- `lease:`, which every release's backup knows to leave out.
 
--- ARGV: owner, turn, maxBytes, leaseMs, patienceMs. A turn is '<bytes> <id>'.
+-- ARGV:
+-- - the owner
+-- - the turn, as '<bytes to reserve> <id>'
+-- - maximum bytes of all running turns together
+-- - milliseconds after which a running turn expires
+-- - patienceMs: how long a waiting owner keeps its place in line without asking again
 --
--- Returns 1 if the search may run. Otherwise, the owner keeps its place in line, as long as it asks again within
--- patienceMs.
+-- Returns 1 if the search may run. Returns 0 if the owner must wait in line, and ask again within patienceMs.
 function api.take_search_turn(_, args)
   local owner, turn, max_bytes, lease_ms = args[1], args[2], tonumber(args[3]), tonumber(args[4])
   local running, line, asked = ROOT .. 'lease:searches', ROOT .. 'lease:searches:line', ROOT .. 'lease:searches:asked'

@@ -134,10 +134,10 @@ do
     return changes + plans + redis.call('ZCARD', LEAVING) - (step == 'leaving' and reached or 0)
   end
 
-  -- ARGV: '1' to convert the next page, or empty.
+  -- ARGV: '1' to convert the next page, or empty to only report the progress.
   --
-  -- Returns the format of the store, and how many entries and plans are not converted yet: at least 1 while the format
-  -- is older.
+  -- Returns {the store's format, the number of stream entries and plans left to convert}. That number is at least 1
+  -- until the conversion is complete.
   function api.upgrade(_, args)
     local format = format_of_store()
     -- Commit 91b6455 did not store the number of its format.

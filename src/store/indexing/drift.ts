@@ -70,10 +70,11 @@ export interface Drift {
 }
 
 /**
- * Stores the result of a run of anti-entropy.
+ * Stores the result of one comparison of the search index with Redis. `drift.repairs` is the count for this run, and is
+ * added to the stored total. Reading and updating that total need not be atomic, because only the process that checks
+ * the index writes it.
  *
- * @param drift without `buckets` if they were not compared. Its `repairs` are added to the stored total, which need not
- * be atomic, because only the process that checks the index does so.
+ * @param drift omit `buckets` if the run did not compare the buckets' sums; the stored number then stays
  */
 export async function writeDrift(
   store: Store,

@@ -80,7 +80,10 @@ export function lossesIn(store: Store) {
     async note(queue: string): Promise<void> {
       await call(store, 'note_loss', queue);
     },
-    /** Returns when the messages of each queue were last lost, in ms. Use these values only for comparison. */
+    /**
+     * Returns, by queue name, when a loss of the queue's messages was last recorded, in ms of Redis' clock. Use the
+     * times only to detect a new loss: a queue's value then differs from that of the previous read.
+     */
     read: (): Promise<Readonly<Record<string, string>>> => store.redis.hgetall(store.names.key('losses')),
   };
 }
