@@ -3,8 +3,8 @@ import { nodes } from '../../local/instance.ts';
 import { roleNames } from '../../local/parts.ts';
 import type { Ports } from '../../local/ports.ts';
 import type { RoleVariables } from '../../local/role-variables.ts';
+import { SentDocuments } from '../../test/support/sent-documents.ts';
 import type { Fault } from './faults.ts';
-import { SentDocuments } from './sent-documents.ts';
 import { type Disturbance, TcpProxy } from './tcp-proxy.ts';
 
 /** The proxies between the processes of an instance and its engines, and from the clients to the API processes. */

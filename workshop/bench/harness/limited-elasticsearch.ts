@@ -1,4 +1,4 @@
-import { SentDocuments } from '../../chaos/sent-documents.ts';
+import { SentDocuments } from '../../../test/support/sent-documents.ts';
 
 /**
  * Starts a proxy that makes Elasticsearch index at most `documentsPerS`. Bulk requests wait in one queue, and are
