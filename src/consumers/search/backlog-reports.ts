@@ -40,9 +40,9 @@ export async function keepReportingBacklog(
     const oldest = findOldestRevision(lane.listUpcoming(patienceFactor * sweepAfterMs));
     // A revision is the time of its commit in microseconds. It lies in the future if Redis' clock was set back.
     if (oldest !== undefined && Math.abs(redisNowMs(store) - oldest / 1_000) >= intervalMs) {
-      const report = () => reportBacklog(store, oldest, validFactor * sweepAfterMs);
+      const validMs = validFactor * sweepAfterMs;
       // A lost report only causes repeated work, and the lane itself logs that Redis is failing.
-      await failpoint('consumer.backlog', report).catch(() => {});
+      await failpoint('consumer.backlog', () => reportBacklog(store, oldest, validMs)).catch(() => {});
     }
     await untilNext(intervalMs, signal);
   }

@@ -78,7 +78,7 @@ async function compareIndex(
 ): Promise<void> {
   const { store, logger } = deps;
   const { plans: affected, isNew, ...external } = await findExternalWrites(deps, index, signal);
-  if (isNew) await failpoint('antiEntropy.flush', () => flushIfDue(deps, index));
+  if (isNew) await flushIfDue(deps, index);
   const sums = await compareBuckets(deps, index);
   const compared = sums?.live === index ? sums : undefined;
   const found = {

@@ -1,5 +1,6 @@
 import type { Engines } from '../../engines.ts';
 import { toReason } from '../../lib/error-reason.ts';
+import { failpoint } from '../../lib/failpoint.ts';
 import type { Logger } from '../../lib/log.ts';
 import { takeLease } from '../../store/indexing/changes.ts';
 
@@ -16,9 +17,11 @@ export async function flushIfDue(
   index: string,
 ): Promise<void> {
   try {
-    // Each call is a new holder, so the lease is never renewed, and only its expiration allows the next flush.
-    if (await takeLease(store, 'flush', crypto.randomUUID(), flushEveryMs))
-      await search.indices.flush({ index, wait_if_ongoing: false });
+    await failpoint('antiEntropy.flush', async () => {
+      // Each call is a new holder, so the lease is never renewed, and only its expiration allows the next flush.
+      if (await takeLease(store, 'flush', crypto.randomUUID(), flushEveryMs))
+        await search.indices.flush({ index, wait_if_ongoing: false });
+    });
   } catch (error) {
     logger.warn({ index, reason: toReason(error) }, 'flush failed');
   }
