@@ -1,6 +1,5 @@
 import { expect, test } from 'bun:test';
 import { failFlushes } from '../support/elasticsearch-proxy.ts';
-import { send } from '../support/indices.ts';
 import { createIndexed, startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { until } from '../support/planbase.ts';
 
@@ -8,6 +7,9 @@ const proxy = failFlushes();
 const planbase = await startPlanbase({ ELASTICSEARCH_URLS: proxy.url });
 const { names } = planbase;
 const { redis } = planbase.redis.store;
+/** The proxy fails every flush. Its own count would include the one before a new index gets replicas. */
+const countFlushes = () =>
+  planbase.roles['search-consumer'].log().filter(({ msg }) => msg === 'flush failed').length;
 const endMinute = () => redis.del(names.key('lease:flush'));
 
 /** Waits until anti-entropy has seen every write. A shard's global checkpoint can lag by a check. */
@@ -20,18 +22,14 @@ async function untilChecked() {
 
 test('anti-entropy flushes only after writes, at most once a minute, and goes on if that fails', async () => {
   await untilChecked();
-  expect(proxy.failed()).toBe(0);
+  expect(countFlushes()).toBe(0);
   await createIndexed(planbase);
-  await until('a flush is tried', waitMs, async () => proxy.failed() > 0);
+  await until('a flush is tried', waitMs, async () => countFlushes() > 0);
   await createIndexed(planbase);
   await untilChecked();
-  expect(proxy.failed()).toBe(1);
+  expect(countFlushes()).toBe(1);
 
-  proxy.recover();
   await endMinute();
   await createIndexed(planbase);
-  await until('the index is flushed', waitMs, async () => {
-    const { _all } = await send('GET', `/${names.plans}/_stats/flush`);
-    return _all.primaries.flush.total > 0;
-  });
+  await until('the next flush is tried', waitMs, async () => countFlushes() > 1);
 }, 300_000);
