@@ -15,10 +15,10 @@ export type Cell =
       readonly kind: 'number' | 'fault';
       readonly text: string;
       /**
-       * Whether this fault is a text with a superscript or struck-out part. `$500` with the footnote mark 1 has the
-       * text `$5001`, which can serve as a key or a text, but not as a number.
+       * The text without its superscript and struck-out parts, if those are the fault. `$500` with the footnote mark 1
+       * has the `text` `$5001`, which can serve as a key or a text, but not as a number.
        */
-      readonly isMarked?: true;
+      readonly unmarked?: string;
       /** Whether this number is a date with a time other than midnight, which `text` leaves out. */
       readonly hasLostTime?: true;
     };
@@ -229,17 +229,17 @@ export class Row {
 
 /** Whether a cell is a text with a superscript or struck-out part. */
 export const isMarked = (cell: Cell | undefined): boolean =>
-  typeof cell === 'object' && cell.isMarked === true;
+  typeof cell === 'object' && cell.unmarked !== undefined;
 
-export const toMarked = (text: string): Cell => ({ kind: 'fault', text, isMarked: true });
+export const toMarked = (text: string, unmarked: string): Cell => ({ kind: 'fault', text, unmarked });
 
 /** Whether a cell cannot even be read as a text. */
 export const isFault = (cell: Cell | undefined): boolean =>
-  typeof cell === 'object' && cell.kind === 'fault' && !cell.isMarked;
+  typeof cell === 'object' && cell.kind === 'fault' && !isMarked(cell);
 
 /** A file's notation applies only to what somebody has typed as text. */
 export const findCellNotation = (cell: Cell, notation: Notation): Notation =>
-  typeof cell === 'string' || cell.isMarked ? notation : exact;
+  typeof cell === 'string' || isMarked(cell) ? notation : exact;
 
 /** Whether a value is a number, or contains one, as a price and a limit do. */
 const hasNumber = (value: unknown): boolean =>

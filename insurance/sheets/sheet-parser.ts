@@ -12,8 +12,8 @@ export interface StoredCell {
   formula: string | undefined;
   /** The cells that an array formula fills. */
   range: string | undefined;
-  /** Whether the cell's inline text has a superscript or struck-out part beside a number. */
-  isMarked?: true;
+  /** The cell's inline text without its superscript and struck-out parts, if it has any beside a number. */
+  unmarked?: string | undefined;
 }
 
 export interface Range {
@@ -127,7 +127,7 @@ export class SheetParser implements XmlListener {
     if (cell === undefined) return;
     this.#inline.close(name);
     if (name === 'is') {
-      if (this.#inline.isMarked) cell.isMarked = true;
+      cell.unmarked = this.#inline.unmarked;
       cell.value = this.#inline.take();
     }
     if (name !== 'c') return;

@@ -7,8 +7,8 @@ export interface Workbook {
   /** The visible worksheets, without chart sheets. */
   readonly sheets: readonly { readonly name: string; readonly entry: ZipEntry }[];
   readonly strings: readonly string[];
-  /** The indexes of the strings that have a superscript or struck-out part beside a number. */
-  readonly markedStrings?: ReadonlySet<number>;
+  /** The strings that have a superscript or struck-out part beside a number, without those parts, by index. */
+  readonly unmarkedStrings?: ReadonlyMap<number, string>;
   /** The number format of each cell style. */
   readonly formats: readonly string[];
   /** Whether days are counted from 1904. */
@@ -69,13 +69,13 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   }
 
   const strings: string[] = [];
-  const markedStrings = new Set<number>();
-  await read(pathOf('sharedStrings'), collectStrings(strings, markedStrings), maxStringsMiB);
+  const unmarkedStrings = new Map<number, string>();
+  await read(pathOf('sharedStrings'), collectStrings(strings, unmarkedStrings), maxStringsMiB);
   const formats: string[] = [];
   await read(pathOf('styles'), collectFormats(formats));
   const date1904 = settings.some((each) => isTrue(each['date1904']));
   const isCalculated = !calculation.some((each) => isTrue(each['fullCalcOnLoad']));
-  return { sheets, strings, markedStrings, formats, date1904, isCalculated };
+  return { sheets, strings, unmarkedStrings, formats, date1904, isCalculated };
 }
 
 /** Joins the runs of a rich text, skipping phonetic guides. */
@@ -86,13 +86,14 @@ export class RichText {
   #isRaised = false;
   #isStruck = false;
   #hasMark = false;
-  #hasPlainDigit = false;
+  #unmarked = '';
 
   /**
-   * Whether the text so far has a number, and a superscript digit or struck-out part that could be read as part of it.
+   * The text so far without its superscript and struck-out parts. Undefined unless it has a number, and a superscript
+   * digit or struck-out part that could be read as part of it.
    */
-  get isMarked(): boolean {
-    return this.#hasMark && this.#hasPlainDigit;
+  get unmarked(): string | undefined {
+    return this.#hasMark && /\d/.test(this.#unmarked) ? decodeCodes(this.#unmarked) : undefined;
   }
 
   open(name: string, attributes?: () => Attributes): void {
@@ -114,14 +115,14 @@ export class RichText {
     this.#text += text;
     if (this.#isStruck) this.#hasMark ||= text.trim() !== '';
     else if (this.#isRaised) this.#hasMark ||= /\d/.test(text);
-    else this.#hasPlainDigit ||= /\d/.test(text);
+    else this.#unmarked += text;
   }
 
   /** Returns the joined text, and resets the state for the next one. */
   take(): string {
     const text = decodeCodes(this.#text);
-    this.#text = '';
-    this.#hasMark = this.#hasPlainDigit = false;
+    this.#text = this.#unmarked = '';
+    this.#hasMark = false;
     return text;
   }
 }
@@ -130,7 +131,7 @@ export class RichText {
 export const decodeCodes = (text: string): string =>
   text.replaceAll(/_x([\da-fA-F]{4})_/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 
-function collectStrings(strings: string[], marked: Set<number>): XmlListener {
+function collectStrings(strings: string[], unmarkedStrings: Map<number, string>): XmlListener {
   const rich = new RichText();
   return {
     open: (name, attributes) => rich.open(name, attributes),
@@ -138,7 +139,8 @@ function collectStrings(strings: string[], marked: Set<number>): XmlListener {
     close(name) {
       rich.close(name);
       if (name !== 'si') return;
-      if (rich.isMarked) marked.add(strings.length);
+      const { unmarked } = rich;
+      if (unmarked !== undefined) unmarkedStrings.set(strings.length, unmarked);
       strings.push(rich.take());
     },
   };

@@ -295,7 +295,7 @@ test('a text with a raised digit is marked in a plan file, and is a string in an
   const toInline = (alignment: string) => `<c t="inlineStr"><is>${toRuns(alignment)}</is></c>`;
   const content = `<sheetData><row><c t="s"><v>0</v></c>${toInline('superscript')}${toInline('baseline')}</row></sheetData>`;
   const file = toFile(pack({ sheets: [['', content]], strings: `<si>${toRuns('superscript')}</si>` }));
-  const marked = { kind: 'fault', text: '$5001', isMarked: true };
+  const marked = { kind: 'fault', text: '$5001', unmarked: '$500' };
   expect(await openTables(file)).toMatchObject([{ beginning: [['$5001', '$5001', '$5001']] }]);
   expect(await openPlanTables(file)).toMatchObject([{ beginning: [[marked, marked, '$5001']] }]);
 });

@@ -172,6 +172,7 @@ function toAnnotatedCell(stored: StoredCell, workbook: Workbook): Cell {
     const hasLostTime = /^\d{4}-\d\d-\d\d$/.test(cell.text) && Number(stored.value) % 1 > 0;
     return hasLostTime ? { ...cell, hasLostTime } : cell;
   }
-  const isMarked = stored.type === 's' ? workbook.markedStrings?.has(Number(stored.value)) : stored.isMarked;
-  return isMarked ? toMarked(cell) : cell;
+  const unmarked =
+    stored.type === 's' ? workbook.unmarkedStrings?.get(Number(stored.value)) : stored.unmarked;
+  return unmarked === undefined ? cell : toMarked(cell, unmarked);
 }

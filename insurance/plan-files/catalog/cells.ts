@@ -6,7 +6,6 @@ import {
   type Cell,
   findCellNotation,
   isFault,
-  isMarked,
   type Parse,
   type Reading,
   Row,
@@ -77,10 +76,12 @@ function removeLabel(half: string, name: string): string {
  */
 export function takeHalf(cell: Cell, half: 0 | 1, name: string): Cell {
   if (isFault(cell)) return cell;
-  if (isMarked(cell)) {
-    // The superscript or struck-out part could be in either half.
+  if (typeof cell === 'object' && cell.unmarked !== undefined) {
     const taken = takeHalf(textOf(cell), half, name);
-    return typeof taken === 'string' && /\d/.test(taken) ? toMarked(taken) : taken;
+    const unmarked = textOf(takeHalf(cell.unmarked, half, name));
+    // A superscript or struck-out part in one half leaves the other half readable.
+    const hasMark = typeof taken === 'string' && /\d/.test(taken) && taken !== unmarked;
+    return hasMark ? toMarked(taken, unmarked) : taken;
   }
   if (typeof cell !== 'string') return half === 0 ? cell : '';
   const halves = splitPair(cell);

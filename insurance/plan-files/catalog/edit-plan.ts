@@ -194,5 +194,7 @@ function toValues(
     plan: key.id,
     ...(harmless.includes(name) && { isIgnored: true as const }),
   }));
-  return { plan, replaced: undefined, cells, findPlace: () => row.place };
+  // A cell that fills several values, such as a pair, may have the same fault in each.
+  const distinct = new Map(cells.map((cell) => [JSON.stringify(cell), cell]));
+  return { plan, replaced: undefined, cells: [...distinct.values()], findPlace: () => row.place };
 }

@@ -175,6 +175,39 @@ test.each([
   });
 });
 
+test('an untitled key column keeps its letter if other untitled columns are emptied and filled', async () => {
+  const read = await saveColumns('ID,Ded,,PCP,\nA,5,old,$5,K', {
+    'column C': 'ignore',
+    'column E': 'plan',
+    ID: 'plan',
+  });
+  expect((await read('ID,Ded,,PCP,,\nA,5,,$5,K,note')).plan.objectId).toBe('example.com:K_A:2027');
+});
+
+test('a stray number does not get the meaning of an untitled column that is now empty', async () => {
+  const read = await saveColumns('ID,Ded,\nA,5,$20', { 'column C': 'benefit primary-care' });
+  const { plan, warnings } = await read('ID,Ded,,,\nA,5,,,412');
+  expect(plan.benefits).toEqual([]);
+  expect(warnings).toContainEqual(expect.stringContaining('no longer has "column C"'));
+});
+
+test('an untitled key column that has moved stops the import, and the first answer keeps the IDs', async () => {
+  const read = await saveColumns('ID,Ded,PCP,\nA,5,$5,K', { 'column D': 'plan', ID: 'plan' });
+  const next = 'ID,Ded,,PCP\nA,5,K,$5';
+  const { isConfirmed, questions } = await read(next);
+  expect(isConfirmed).toBe(false);
+  expect((await read(next, questions[0].answers[0].corrections)).plan.objectId).toBe('example.com:K_A:2027');
+});
+
+test('N/A among deductibles with an uncovered half does not stop an import that has a default', async () => {
+  const { plans, reviews } = await convertCatalog('ID,Ded\nA,$500 / Not Covered\nB,N/A', {
+    ...choices,
+    given: [...defaults, toDefault('deductible', '100')],
+  });
+  expect(reviews[0].questions).toMatchObject([{ isOptional: true, isAwaited: true }]);
+  expect(plans.map(({ planCostShares }) => planCostShares.deductible)).toEqual([500, 100]);
+});
+
 test('a key that has lost a column stops the import until either answer is given', async () => {
   const read = await saveColumns('Contract ID,Plan ID,Ded\nH1,001,5', {
     'Contract ID': 'plan',

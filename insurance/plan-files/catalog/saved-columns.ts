@@ -36,6 +36,8 @@ export function followColumns(saved: SavedCorrections, { columns }: CatalogSheet
     const at = positions.get(header) ?? titles.indexOf(header);
     const column = byHeader.get(header);
     if (at < 0) return column;
+    // Untitled columns keep their letters. Their order proves nothing, because any stray note adds such a column.
+    if (titles[at] === '') return column?.title === '' ? column : undefined;
     const former = [...titles.keys()].filter((each) => titles[each] === titles[at]);
     const present = byTitle.get(titles[at] ?? '') ?? [];
     if (former.length === present.length) return present[former.indexOf(at)];

@@ -268,7 +268,22 @@ test('a footnote mark changes no key, header, or proposed meaning, and no correc
     { header: 'PCP', meaning: 'benefit primary-care' },
   ]);
   expect(plans).toMatchObject([{ objectId: 'example.com:A12:2027', benefits: [] }]);
-  expect(said).toEqual(Array(5).fill(expect.stringContaining(marked)));
+  expect(said).toEqual(Array(4).fill(expect.stringContaining(marked)));
+});
+
+test.each([
+  ['$500 / $1,000^1^', [[500, undefined]]],
+  ['$500^1^ / $1,000', []],
+  ['$500^1^ / $1,000^1^', []],
+  ['~$400 /~ $500', []],
+])('the deductibles %s are reported once, and only a half without a mark is read', async (cell, amounts) => {
+  const given = [{ header: 'Deductible', meaning: 'deductible / familyDeductible' }];
+  const file = await toWorkbook([{ ...ownRow, Deductible: cell }]);
+  const { plans, said } = await convertCatalog(file, { given, isAccepted: true });
+  expect(plans.map(({ planCostShares: costs }) => [costs.deductible, costs.familyDeductible])).toEqual(
+    amounts,
+  );
+  expect(said).toEqual([expect.stringContaining(marked)]);
 });
 
 test('a rate table gets the same warnings about its dates', async () => {

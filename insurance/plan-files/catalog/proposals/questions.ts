@@ -4,11 +4,12 @@ import { count } from '../../../../src/lib/count.ts';
 import { toPlain } from '../../../people-files/census/corrections.ts';
 import { isNull } from '../../../sheets/nulls.ts';
 import { type Cell, textOf } from '../../../sheets/row.ts';
-import { isEmpty, readCell } from '../cells.ts';
+import { isUncoveredHalf } from '../cell-parts.ts';
+import { isEmpty, readCell, takeHalf } from '../cells.ts';
 import { parseCustomHeader } from '../columns.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { customTypes, readQuantity } from '../custom-cells.ts';
-import { needsAnswer, type Question, toDefault } from '../review-types.ts';
+import { awaited, needsAnswer, type Question, toDefault } from '../review-types.ts';
 import type { SettledSheet } from '../settle-columns.ts';
 import { changeTargets, findAnswered, listHeaders } from './answers.ts';
 import { proposeType } from './custom-type.ts';
@@ -95,6 +96,18 @@ function mayMeanZero(cell: Cell): boolean {
   );
 }
 
+/**
+ * Whether the deductible has a default, and its column has a pair such as `$1,500 / Not Covered`. Version 1.6.0 could
+ * import such a column as a custom field, so a question about it must not stop a script.
+ */
+function hasDefaultBesideUncovered({ defaults }: CorrectedSheet, { values }: Source['column']): boolean {
+  const other = { name: 'out-of-network deductible', half: 1 } as const;
+  return (
+    defaults.has('deductible') &&
+    [...values.values()].some(({ cell }) => isUncoveredHalf(takeHalf(cell, other.half, other.name), other))
+  );
+}
+
 /** Asks whether `N/A` or `None` means $0. `N/A` is a deductible of 0 in one file, and an unknown one in another. */
 function askAboutZero(corrected: CorrectedSheet, { column, target, take }: Source): Question[] {
   const isRequired = target.name === 'deductible';
@@ -109,16 +122,17 @@ function askAboutZero(corrected: CorrectedSheet, { column, target, take }: Sourc
   });
   const { header } = column;
   const values = [...new Map(texts.map((text) => [toPlain(text), text])).values()];
+  const isAwaited = isRequired && hasDefaultBesideUncovered(corrected, column);
   return values
     .filter((value) => !isAnswered(value))
     .map((value) => ({
-      text: `Does ${quote(value)} in ${quote(header)} mean $0?${isRequired ? '' : ' Otherwise, it counts as a blank.'}`,
+      text: `Does ${quote(value)} in ${quote(header)} mean $0?${isRequired && !isAwaited ? '' : ' Otherwise, it counts as a blank.'}`,
       headers: [header],
       answers: [
         { label: 'Yes, $0', corrections: [{ header, value, meaning: '0' }] },
         { label: 'No, it is unknown', corrections: [{ header, value, meaning: '' }] },
       ],
-      isOptional: !isRequired,
+      ...(isAwaited ? awaited : { isOptional: !isRequired }),
     }));
 }
 
