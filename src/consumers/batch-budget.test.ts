@@ -37,3 +37,11 @@ test('the batch size does not grow after a small batch', () => {
   budget.grow({ plans: 1, bytes: 1_000 }, quickMs);
   expect(budget.limits).toEqual({ plans: 50, bytes: 2_000_000 });
 });
+
+test('a batch is small below a quarter of the configured size, whatever the current limits are', () => {
+  const budget = new BatchBudget({ plans: 100, bytes: 400_000 });
+  budget.shrink({ plans: 50, bytes: 200_000 });
+  expect(budget.isSmall({ plans: 24, bytes: 99_999 })).toBe(true);
+  expect(budget.isSmall({ plans: 25, bytes: 99_999 })).toBe(false);
+  expect(budget.isSmall({ plans: 24, bytes: 100_000 })).toBe(false);
+});

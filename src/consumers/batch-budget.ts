@@ -47,6 +47,11 @@ export class BatchBudget {
     else if (used.bytes >= this.#bytes / 2) this.#bytes = Math.min(this.#bytes * growth, this.#max.bytes);
   }
 
+  /** Whether a batch has used less than a quarter of the full size, by both measures. */
+  isSmall(used: BatchLimits): boolean {
+    return used.plans < this.#max.plans / 4 && used.bytes < this.#max.bytes / 4;
+  }
+
   #shrinkBytes(used: BatchLimits): void {
     this.#bytes = Math.max(Math.min(this.#bytes, used.bytes) / 2, Math.min(minBytes, this.#max.bytes));
   }

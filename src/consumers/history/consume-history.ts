@@ -93,6 +93,5 @@ async function storeAndAdapt(
   }
   // After a slow bulk, a larger one could outlast its claim or time out, and would then be sent twice. But if even a
   // small bulk is slow, the cause is probably a delay of every request, which only larger bulks make up for.
-  const isSmall = used.plans < deps.batchPlans / 4 && bytes < pageBytes / 4;
-  if (isSmall || performance.now() - startedMs < deps.leaseMs / 2) budget.grow(used);
+  if (budget.isSmall(used) || performance.now() - startedMs < deps.leaseMs / 2) budget.grow(used);
 }
