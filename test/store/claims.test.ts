@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { Claims } from '../../src/consumers/search/claims.ts';
 import { listDeadLetters } from '../../src/store/dead-letters.ts';
 import { claimPlans, reportBacklog } from '../../src/store/indexing/claims.ts';
 import { replaceLive } from '../../src/store/indexing/index-loss.ts';
@@ -119,4 +120,19 @@ test('the limit for overdue plans does not apply to repairs', async () => {
   expect((await claimPlans(store, request)).plans).toHaveLength(1);
   await requestRepairs(store, ['p', 'q']);
   expect((await claimPlans(store, request)).plans).toEqual(expect.arrayContaining(['p', 'q']));
+});
+
+test.each([
+  ['with', 1],
+  ['without', 10],
+])('a consumer %s a backlog of its own takes %i of ten overdue plans', async (kind, taken) => {
+  for (const plan of 'abcdefghij') await createPending(plan, 5);
+  const times = { leaseMs: claimMs, sweepAfterMs: 0, sweepEveryMs: claimMs };
+  const claims = new Claims({
+    ...times,
+    store,
+    searching: { recordOverdue() {} },
+    hasBacklog: () => kind === 'with',
+  });
+  expect(await claims.take(10)).toHaveLength(taken);
 });
