@@ -1,9 +1,9 @@
 /** On a busy machine, even what usually takes milliseconds can take many seconds. */
-const minTimeoutMs = 60_000;
+const minTimeoutMs = 120_000;
 
 /**
- * Polls until the condition is true. After `timeoutMs`, but never in less than a minute, throws an error with `what` and
- * the last error of the condition.
+ * Polls until the condition is true. After `timeoutMs`, but never in less than two minutes, throws an error with `what`
+ * and the last error of the condition.
  */
 export async function until(
   what: string,
@@ -19,7 +19,11 @@ export async function until(
       return false;
     });
   while (!(await isTrue())) {
-    if (Date.now() > endsMs) throw new Error(`timed out after ${limitMs} ms: ${what}`, { cause });
+    if (Date.now() > endsMs) {
+      // The test runner's summary shows only the message.
+      const reason = cause instanceof Error ? ` (${cause.message})` : '';
+      throw new Error(`timed out after ${limitMs} ms: ${what}${reason}`, { cause });
+    }
     await Bun.sleep(50);
   }
 }

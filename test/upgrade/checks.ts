@@ -40,12 +40,19 @@ export async function expectFeed({ changes }: RecordedStore, base: string, after
   );
 }
 
-/** Waits until the index and the history have every change, and no rebuild is running. */
-export async function untilComplete({ names, redis }: RecordedStore, timeoutMs = 60_000): Promise<void> {
-  const lists = ['pending', 'pending:history', 'failed', 'failed:history'].map((name) => names.key(name));
-  await until('nothing is pending', timeoutMs, async () => {
-    const isRebuilding = await redis.store.redis.hexists(names.state, 'rebuild');
-    return isRebuilding + (await redis.store.redis.exists(...lists)) === 0;
+/** Several stores rebuild their indices at once, beside other suites. */
+const rebuildMs = 300_000;
+
+/** Waits until the index and the history have every change, and no rebuild is running. A failure names what is left. */
+export async function untilComplete({ names, redis: { store } }: RecordedStore): Promise<void> {
+  await until('nothing is pending', rebuildMs, async () => {
+    if (await store.redis.hexists(names.state, 'rebuild')) throw new Error('the rebuild is still running');
+    const lists = ['pending', 'pending:history', 'failed', 'failed:history'];
+    const transaction = store.redis.multi(lists.map((list) => ['exists', names.key(list)]));
+    const answers = await transaction.exec();
+    const left = lists.filter((_, index) => answers[index][1] !== 0);
+    if (left.length > 0) throw new Error(`there are still entries in ${left.join(', ')}`);
+    return true;
   });
 }
 
