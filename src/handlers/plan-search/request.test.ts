@@ -307,3 +307,27 @@ test('cross_fields filters with too many words for custom.* get a warning instea
   const { warnings } = compile({ query: { bool: { filter: Array(5).fill({ multi_match }) } } });
   expect(warnings).toEqual([expect.stringContaining('within one custom field')]);
 });
+
+const across = (query, fields) => ({ multi_match: { query, fields, type: 'cross_fields', operator: 'and' } });
+const hasMassage = { nested: { path: 'benefits', query: { term: { 'benefits.code': 'massage' } } } };
+
+test.each([
+  ['prior approval', ['custom.*', 'benefits.code'], hasMassage],
+  ['prior approval', ['benefits.custom.*', 'state'], hasMassage],
+  ['2026-01-01T10:00:00Z', ['planName', 'benefits.custom.*'], hasMassage],
+  ['prior approval', ['benefits.custom.*'], across('referral', ['benefits.custom.*'])],
+])(
+  'cross_fields for %p in %j is accepted beside a filter on benefits, as in 1.6.0',
+  (query, fields, filter) => {
+    for (const operator of ['and', 'or']) {
+      const must = { multi_match: { ...across(query, fields).multi_match, operator } };
+      expect(compile({ query: { bool: { must, filter } } }).faults).toBeUndefined();
+    }
+  },
+);
+
+test('a cross_fields filter that is too large for Elasticsearch is tried within one custom field', () => {
+  const body = { query: { bool: { filter: across('prior approval', ['custom.*']) } } };
+  const { warnings } = compile(body, { simplified: compile(body).shorten() });
+  expect(warnings).toEqual([expect.stringContaining('within one custom field')]);
+});

@@ -73,14 +73,21 @@ export function simplifyFurther(
 
 /**
  * Like `simplifyFurther`, for a search that is within all limits, but is too large to send. Typo tolerance is dropped
- * before the text is shortened, because it takes far more memory.
+ * before the text is shortened, because it takes far more memory. Matching across custom fields is dropped in the same
+ * step, because each step costs up to four more attempts.
  */
 export function simplifyTooLarge(
   applied: Simplified,
   possible: ReadonlySet<Simplification>,
 ): Simplified | undefined {
-  const next = [withoutTypos, ...shortenings].find((each) => possible.has(each) && !applied.has(each));
-  return next && new Map(applied).set(next, '/query is too large for Elasticsearch');
+  const isLeft = (each: Simplification) => possible.has(each) && !applied.has(each);
+  const first = [withoutTypos, inOneCustomField].filter(isLeft);
+  const next = first.length > 0 ? first : shortenings.filter(isLeft).slice(0, 1);
+  if (next.length === 0) return undefined;
+  return new Map([
+    ...applied,
+    ...next.map((each) => [each, '/query is too large for Elasticsearch'] as const),
+  ]);
 }
 
 export function describeSimplified(applied: Simplified): string[] {

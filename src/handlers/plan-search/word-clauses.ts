@@ -212,14 +212,17 @@ export function searchEach(
 ): JsonObject[] {
   // The first field has already been counted with the clause itself.
   if (fields.length === 0 || !words.translation.admit('clauses', place.at, fields.length - 1)) return [];
-  const lists = fields.map(({ name }) => findList(name, place.path));
-  const isSpread = words.isOneOfSeveral || lists.some((list) => list !== lists[0]);
-  return fields.map((field, index) => {
+  const isSpread = words.isOneOfSeveral || spansLists(fields, place);
+  return fields.map((field) => {
     const query = keepInOneField(search(words, field), field);
-    const path = lists[index];
+    const path = findList(field.name, place.path);
     return path !== undefined && (isSpread || 'bool' in query) ? { nested: { path, query } } : query;
   });
 }
+
+/** Whether the fields are in different lists, or only some of them are in a list. */
+const spansLists = (fields: readonly SearchedField[], { path }: Place): boolean =>
+  new Set(fields.map(({ name }) => findList(name, path))).size > 1;
 
 const isWholeMap = ({ name }: SearchedField): boolean => wholeMaps.includes(name);
 
@@ -247,9 +250,7 @@ function searchAcross(
   tieBreaker: Json | undefined,
 ): JsonObject {
   const texts = fields.filter(({ comparedAs }) => comparedAs === 'words');
-  // A timestamp may have a space, and `custom.*` finds it only as a whole.
-  const isTimestamp = readTimestamp(words.query) !== undefined;
-  const others = fields.filter((field) => field.comparedAs !== 'words' || (isTimestamp && isWholeMap(field)));
+  const others = fields.filter(({ comparedAs }) => comparedAs !== 'words');
   const singleWords = splitWords(words);
   const needsSeveral = words.operator === 'and' || countsWords(words);
   const hasSeveralTexts =
@@ -259,16 +260,17 @@ function searchAcross(
   const splits = hasSeveralTexts && (needsSeveral || singleWords.length * texts.length <= maxScoringClauses);
   if (!splits) return bestOf(searchEach(words, fields, matchWords, place), tieBreaker);
   if (!words.translation.admit('clauses', place.at, singleWords.length)) return nothing();
+  // Whether a clause is in `nested` decides which conditions beside it are refused as ambiguous. Up to 1.6.0, a single
+  // text field was not split into words, so each of its parts is in `nested` exactly if the whole would be.
+  const isSpread = texts.length === 1 && spansLists(fields, place);
+  const isOneOfSeveral = texts.length === 1 ? isSpread || countsWords(words) : needsSeveral;
+  const searchTexts = (part: Words) => searchEach({ ...part, isOneOfSeveral }, texts, matchWords, place);
   const byWord = singleWords.map((query) =>
-    bestOf(
-      searchEach(
-        { ...words, query, countRequired: undefined, isOneOfSeveral: needsSeveral },
-        texts,
-        matchWords,
-        place,
-      ),
-      tieBreaker,
-    ),
+    bestOf(searchTexts({ ...words, query, countRequired: undefined }), tieBreaker),
   );
-  return bestOf([combineWords(words, byWord), ...searchEach(words, others, matchWords, place)], tieBreaker);
+  // A timestamp may have a space, and `custom.*` finds it only as a whole.
+  const isTimestamp = texts.some(isWholeMap) && readTimestamp(words.query) !== undefined;
+  const asTimestamp = isTimestamp ? searchTexts(words) : [];
+  const inOthers = searchEach({ ...words, isOneOfSeveral: isSpread }, others, matchWords, place);
+  return bestOf([combineWords(words, byWord), ...asTimestamp, ...inOthers], tieBreaker);
 }
