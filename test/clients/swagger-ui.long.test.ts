@@ -4,6 +4,7 @@ import type { Locator } from 'playwright-core';
 import { writeExampleMarket, writeExamples, writeSample } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { type Answer, openOperation } from '../docs/operation.ts';
+import { untilEnded } from '../rebuild/rebuilds.ts';
 import { startPlanbase } from '../support/own-planbase.ts';
 import { authorize, instance, token } from '../support/planbase.ts';
 
@@ -95,7 +96,11 @@ test.each(operations)('the examples of %s succeed', async (operationId) => {
   const found: Answer[] = [];
   answers.set(operationId, found);
   const body = block.locator('.opblock-section-request-body');
-  if (operationId === 'searchAnyIndex') await fill('scroll', '5m');
+  if (operationId === 'searchAnyIndex') {
+    // The end of the rebuild from an earlier example would also end this scroll.
+    await untilEnded(planbase, readBodies('startRebuild')[0]);
+    await fill('scroll', '5m');
+  }
   const withId = bodiesWithIds[operationId]?.();
   if (withId !== undefined) await body.locator('textarea').fill(JSON.stringify(withId));
   for await (const _type of chooseEach(body.locator('select.content-type')))

@@ -79,8 +79,8 @@ test('reads with a Change-Token are 503 while consumers are paused, and paused p
   expect(await Promise.all(processes.map(({ exited }) => exited))).toEqual([0, 0, 0, 0, 0]);
   expect(await listPaused()).toEqual([]);
   const leases = await redis.store.redis.keys(`${names.key('lease:')}*`);
-  // The one for declaring queues expires.
-  expect(leases.filter((key) => !key.endsWith(':topology'))).toEqual([]);
+  // The leases for declaring queues, flushing, and reporting a backlog are never released. They expire.
+  expect(leases.filter((key) => !/:(topology|flush|backlog)$/.test(key))).toEqual([]);
   for (const undo of unblock) await undo();
   for (const role of stopped) await planbase.replace(role);
   await planbase.expectProjected([plan]);
