@@ -10,16 +10,17 @@ import { table } from '../../src/lib/terminal/print.ts';
 import { importAll } from '../../test/support/imports.ts';
 import type { Bench, NamedProcess, Place } from './bench.ts';
 import { federal } from './federal-market.ts';
-import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
-import { startRole } from './harness/processes.ts';
+import { compilersCpuUs, cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
+import { ownRoot, startRole } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
+import type { Pair } from './harness/turns.ts';
 import { listNamedPlans } from './named-plans.ts';
 import { openRedis, untilProjected } from './plans.ts';
 
 const consumerCounts = [1, 2, 4];
 const backlog = 800;
 /** Backlogs that Elasticsearch gets first, to compile its code. */
-const warmUps = 2;
+const warmUps = 9;
 /** Otherwise consumers would take the backlog from Redis before the clock runs, and check the index meanwhile. */
 const settings = { SWEEP_AFTER_MS: '3600000', ANTI_ENTROPY_MS: '3600000' };
 const rest = 'rest of the machine';
@@ -38,70 +39,111 @@ interface Drain {
   readonly tookMs: number;
   /** By process. */
   readonly cpuUs: ReadonlyMap<string, number>;
+  /** The part of Elasticsearch's CPU time that Java's compilers have used. */
+  readonly compilersUs: number;
 }
 
 export const consumersBench: Bench = {
   name: 'consumers',
   about: 'the indexing rate with one, two, and four search consumers, and where the CPU goes',
-  minutes: 4,
+  minutes: 8,
   parts: ['redis', 'rabbitmq', 'es01', 'es02', 'es03', 'issuer', 'api'],
-  async run(given) {
-    const place = { ...given, env: { ...given.env, ...settings } };
-    const redis = openRedis(place);
-    const plans = listNamedPlans();
-    const maxTurns = Math.floor((plans.length / backlog - warmUps) / consumerCounts.length);
-    // Merges get larger as the index grows, so every other turn runs backward.
-    const order = Array.from({ length: Math.min(place.turns, maxTurns) }, (_, turn) =>
-      turn % 2 === 0 ? consumerCounts : consumerCounts.toReversed(),
-    ).flat();
-    const drains: Drain[] = [];
-    const scale = makeScaler(place);
-    for (const consumers of [...Array<number>(warmUps).fill(1), ...order]) {
-      console.log(`Indexing a backlog with ${count(consumers, 'consumer')} …`);
-      const running = await scale(consumers);
-      const lines = plans.splice(0, backlog).map((make) => JSON.stringify(make(federal.benefits)));
-      const results = await importAll(`${place.apiUrl}/v1/imports`, place.token, lines.join('\n'));
-      const refused = results.find(({ status }) => status !== 201);
-      if (refused !== undefined) throw new Error(`An import was answered ${JSON.stringify(refused)}`);
-      drains.push(await drain(place, redis, running));
-    }
-    await requireFound(place, drains.length * backlog);
-    return describe(drains.slice(warmUps));
+  async run(place) {
+    const [drains = []] = await measure(place, [ownRoot]);
+    return describe(drains);
+  },
+  async compare(place, roots) {
+    const [own = [], other = []] = await measure(place, roots);
+    const measures = consumerCounts.map((number) => ({
+      name: `a backlog with ${count(number, 'consumer')}, ms`,
+      turns: own.flatMap(({ consumers, tookMs }, at): Pair<number>[] =>
+        consumers === number ? [[tookMs, other[at]?.tookMs ?? Number.NaN]] : [],
+      ),
+    }));
+    const appendix = `Here: ${describe(own)}\n\nThe other commit: ${describe(other)}`;
+    return { measures, answers: new Map(), appendix };
   },
 };
 
+/** Returns the measurements of each checkout's relay and consumers. All of them fill the same index. */
+async function measure(given: Place, roots: readonly string[]): Promise<Drain[][]> {
+  const place = { ...given, env: { ...given.env, ...settings } };
+  const redis = openRedis(place);
+  const plans = listNamedPlans();
+  let imported = 0;
+
+  async function indexBacklog(root: string, consumers: readonly NamedProcess[]): Promise<Drain> {
+    console.log(`Indexing a backlog with ${count(consumers.length, 'consumer')} …`);
+    const lines = plans
+      .slice(imported, imported + backlog)
+      .map((make) => JSON.stringify(make(federal.benefits)));
+    const results = await importAll(`${place.apiUrl}/v1/imports`, place.token, lines.join('\n'));
+    const refused = results.find(({ status }) => status !== 201);
+    if (refused !== undefined) throw new Error(`An import was answered ${JSON.stringify(refused)}`);
+    imported += backlog;
+    return await drain(place, root, redis, consumers);
+  }
+
+  const scaleForWarmUp = makeScaler(place, ownRoot);
+  for (let done = 0; done < warmUps; done++) await indexBacklog(ownRoot, await scaleForWarmUp(1));
+  await scaleForWarmUp(0);
+
+  const sides = roots.map((root) => ({ root, scale: makeScaler(place, root), drains: [] as Drain[] }));
+  const maxTurns = Math.floor((plans.length - imported) / (backlog * consumerCounts.length * sides.length));
+  for (let turn = 0; turn < Math.min(place.turns, maxTurns); turn++) {
+    // Merges get larger as the index grows, so every other turn runs backward.
+    const inOrder = <Item>(items: readonly Item[]) => (turn % 2 === 0 ? items : items.toReversed());
+    for (const { root, scale, drains } of inOrder(sides)) {
+      for (const number of inOrder(consumerCounts))
+        drains.push(await indexBacklog(root, await scale(number)));
+      await scale(0);
+    }
+  }
+  await requireFound(place, imported);
+  return sides.map(({ drains }) => drains);
+}
+
 /** Returns a function that starts or stops consumers until so many run. Those that stay keep their compiled code. */
-function makeScaler(place: Place): (wanted: number) => Promise<readonly NamedProcess[]> {
+function makeScaler(place: Place, root: string): (wanted: number) => Promise<readonly NamedProcess[]> {
   const running: Awaited<ReturnType<typeof startStoppable>>[] = [];
   return async (wanted) => {
     await Promise.all(running.splice(wanted).map(({ stop }) => stop()));
     const names = Array.from({ length: wanted }, (_, index) => `search-consumer-${index + 1}`);
-    const added = names.slice(running.length).map((name) => startStoppable(place, 'search-consumer', name));
+    const added = names
+      .slice(running.length)
+      .map((name) => startStoppable(place, root, 'search-consumer', name));
     running.push(...(await Promise.all(added)));
     return running;
   };
 }
 
-async function startStoppable(place: Place, role: string, name = role) {
+async function startStoppable(place: Place, root: string, role: string, name = role) {
   const started = place.started.use(new AsyncDisposableStack());
-  const { pid } = await startRole({ ...place, started }, role);
+  const { pid } = await startRole({ ...place, started }, role, root);
   return { name, pid, stop: () => started.disposeAsync() };
 }
 
-async function drain(place: Place, redis: Redis, consumers: readonly NamedProcess[]): Promise<Drain> {
-  const relay = await startStoppable(place, 'relay');
+async function drain(
+  place: Place,
+  root: string,
+  redis: Redis,
+  consumers: readonly NamedProcess[],
+): Promise<Drain> {
+  const relay = await startStoppable(place, root, 'relay');
   const processes = [...consumers, relay, ...place.processes];
   const read = () => {
     const trees = cpuUsOfTrees(processes.map(({ pid }) => pid));
     return [...trees, machineCpuUs() - sum(trees)];
   };
+  const compilersBeforeUs = compilersCpuUs(place);
   const [before, beganMs] = [read(), performance.now()];
   await untilProjected(redis, ['pending']);
   const [after, tookMs] = [read(), performance.now() - beganMs];
+  const compilersUs = compilersCpuUs(place) - compilersBeforeUs;
   await relay.stop();
   const names = [...processes.map(({ name }) => name), rest];
   const cpuUs = new Map(names.map((name, index) => [name, (after[index] ?? 0) - (before[index] ?? 0)]));
-  return { consumers: consumers.length, tookMs, cpuUs };
+  return { consumers: consumers.length, tookMs, cpuUs, compilersUs };
 }
 
 /** A plan that has failed is no longer pending, either. */
@@ -133,6 +175,11 @@ function describe(drains: readonly Drain[]): string {
       ['CPU for a plan, in ms', ...columns.map(() => '')],
       ...Object.entries(components).map(([name, processes]) =>
         row(`  ${name}`, (column) => median(column.map((each) => toMsPerPlan(each, processes))), 2),
+      ),
+      row(
+        "  Java's compilers, within Elasticsearch",
+        (column) => median(column.map(({ compilersUs }) => compilersUs / backlog / 1_000)),
+        2,
       ),
       [`CPU, in % of ${count(cores, 'core')}`, ...columns.map(() => '')],
       ...names.map((name) =>

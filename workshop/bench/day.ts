@@ -2,7 +2,7 @@ import type { Redis } from 'ioredis';
 import { call } from '../../local/api.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
-import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
+import { compilersCpuUs, cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { type Load, startLoad } from './harness/processes.ts';
 import { quantile } from './harness/statistics.ts';
 import { createPlan, createRequest, openRedis, searchableAfterMs, untilProjected } from './plans.ts';
@@ -30,7 +30,9 @@ const maxFindingWrites = 5;
 /** After a burst, Elasticsearch merges segments, and the next run of anti-entropy, within a minute, reads all writes. */
 const cooldownMs = 70_000;
 const burst = { requests: 3_000, connections: 16, polls: false };
-const warmUps = 2;
+const warmUpBursts = 2;
+/** Bursts alone do not make Java compile the code for searches, small bulks, and refreshes. */
+const warmUp = { clients: 4, lastsMs: 90_000, searchesPerWrite: 10 };
 const silentMs = 30_000;
 const total = '= all of these';
 
@@ -45,11 +47,12 @@ export const dayBench: Bench = {
   name: 'day',
   about:
     'CPU of every process, and the time until a write is searchable: idle, at a few writes a second, in bursts',
-  minutes: 10,
+  minutes: 12,
   async run(place) {
     const redis = openRedis(place);
     const load = startLoad(place);
-    for (let i = 0; i < warmUps; i++) await runBurst(place, redis, load);
+    for (let i = 0; i < warmUpBursts; i++) await runBurst(place, redis, load);
+    await warmUpSearches(place);
     console.log('Waiting until the engines have recovered from the warm-up …');
     await Bun.sleep(cooldownMs);
     const steady: Column[] = [];
@@ -72,6 +75,19 @@ export const dayBench: Bench = {
     ].join('\n');
   },
 };
+
+async function warmUpSearches({ apiUrl, token }: Place): Promise<void> {
+  console.log('Warming up with writes and searches …');
+  const endsMs = performance.now() + warmUp.lastsMs;
+  const runClient = async () => {
+    while (performance.now() < endsMs) {
+      await createPlan(apiUrl, token);
+      for (let sent = 0; sent < warmUp.searchesPerWrite; sent++)
+        await call({ url: apiUrl, token }, 'POST', '/v1/search', { body: search });
+    }
+  };
+  await Promise.all(Array.from({ length: warmUp.clients }, runClient));
+}
 
 /** Returns the CPU in ms a second while Planbase's processes are stopped: engines have periodic tasks, too. */
 async function measureEngines(place: Place, redis: Redis): Promise<number> {
@@ -166,12 +182,15 @@ async function runBurst(place: Place, redis: Redis, load: Load): Promise<Column>
 }
 
 /** Returns a function that reads what was used since this call. */
-async function startMeter({ processes }: Place, redis: Redis) {
+async function startMeter(place: Place, redis: Redis) {
   const read = async () => {
-    const trees = cpuUsOfTrees(processes.map(({ pid }) => pid));
+    const trees = cpuUsOfTrees(place.processes.map(({ pid }) => pid));
     const all = trees.reduce((sum, us) => sum + us, 0);
     const commands = /^total_commands_processed:(\d+)/m.exec(await redis.info('stats'))?.[1];
-    return { cpuUs: [...trees, all, machineCpuUs() - all], commands: Number(commands) };
+    return {
+      cpuUs: [...trees, all, compilersCpuUs(place), machineCpuUs() - all],
+      commands: Number(commands),
+    };
   };
   const [before, beganMs] = [await read(), performance.now()];
   return async () => {
@@ -182,7 +201,12 @@ async function startMeter({ processes }: Place, redis: Redis) {
 }
 
 function toRows({ processes }: Place, cpuUs: readonly number[], divisor: number): Column {
-  const names = [...processes.map(({ name }) => name), total, 'rest of the machine'];
+  const names = [
+    ...processes.map(({ name }) => name),
+    total,
+    "  of that, Java's compilers",
+    'rest of the machine',
+  ];
   return Object.fromEntries(names.map((name, i) => [name, (cpuUs[i] ?? 0) / divisor]));
 }
 

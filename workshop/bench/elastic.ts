@@ -10,6 +10,7 @@ import { type PlanSearch, planSearches } from './elastic-searches.ts';
 import { federal } from './federal-market.ts';
 import { ownRoot, startRole } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
+import { type Measure, type Pair, takeTurn } from './harness/turns.ts';
 import { measureSlice, pickCopay, type Slice } from './search-sides.ts';
 
 /** Until Java has compiled Elasticsearch's code, a search costs two to three times as much. A round has 18 searches. */
@@ -22,41 +23,69 @@ interface Side {
   send(body: object): Promise<string>;
 }
 
+interface Measured {
+  readonly name: string;
+  readonly slices: readonly Slice[];
+}
+
 export const elasticBench: Bench = {
   name: 'elastic',
   about:
     'searches through /v1/elastic in 4,000 and 22,059 plans, beside a plain index. PLANBASE_BENCH_SIZES can list other sizes',
   minutes: 12,
   parts: ['redis', 'issuer', 'es01', 'es02', 'es03'],
-  async run(place) {
-    const sizes = readSizes(place);
-    const fillTo = await openCatalog(place);
-    const sides = [openPlain(place), await startSide(place, 'Planbase', [])];
-    const preload = ['--preload', './workshop/bench/servers/without-tokens.ts'];
-    const withoutTokens = await startSide(place, 'without tokens', preload);
-    const listSides = ({ usesTokens }: PlanSearch) => (usesTokens ? [...sides, withoutTokens] : sides);
-    const reports: string[] = [];
-    for (const size of sizes) {
-      console.log(`Indexing up to ${size} plans …`);
-      await fillTo(size);
-      // Each fill makes new segments and a new replica, whose caches are empty.
-      await warmUp(listSides);
-      const rows = [
-        [`${size} plans`, 'time ms', 'of the row above', 'range', 'CPU ms', 'API', 'Redis', 'Elasticsearch'],
-      ];
-      for (const search of planSearches) {
-        await requireSameResults(search, listSides(search));
-        rows.push(
-          [search.name, ...Array<string>(7).fill('')],
-          ...(await measure(place, search, listSides(search))),
-        );
-      }
-      reports.push(table(rows));
-      if (size !== sizes.at(-1)) console.log(reports.at(-1));
-    }
-    return reports.join('\n\n');
+  run: async (place) => (await measureSizes(place)).report,
+  async compare(place, [, otherRoot]) {
+    const { measures, answers, report } = await measureSizes(place, otherRoot);
+    return { measures, answers, appendix: report };
   },
 };
+
+/** @param otherRoot the checkout of another commit, whose API then searches the same index */
+async function measureSizes(place: Place, otherRoot?: string) {
+  const sizes = readSizes(place);
+  const fillTo = await openCatalog(place);
+  const own = await startSide(place, 'Planbase', ownRoot);
+  const sides = [openPlain(place), own];
+  const preload = ['--preload', './workshop/bench/servers/without-tokens.ts'];
+  const isComparing = otherRoot !== undefined;
+  const third = isComparing
+    ? await startSide(place, 'other commit', otherRoot)
+    : await startSide(place, 'without tokens', ownRoot, preload);
+  const listSides = ({ usesTokens }: PlanSearch) => (isComparing || usesTokens ? [...sides, third] : sides);
+  const reports: string[] = [];
+  const measures: Measure[] = [];
+  const answers = new Map<string, Pair<unknown>>();
+  for (const size of sizes) {
+    console.log(`Indexing up to ${size} plans …`);
+    await fillTo(size);
+    // Each fill makes new segments and a new replica, whose caches are empty.
+    await warmUp(listSides);
+    const rows = [
+      [`${size} plans`, 'time ms', 'of the row above', 'range', 'CPU ms', 'API', 'Redis', 'Elasticsearch'],
+    ];
+    for (const search of planSearches) {
+      await requireSameResults(search, listSides(search));
+      const measured = await measure(place, search, listSides(search));
+      rows.push([search.name, ...Array<string>(7).fill('')], ...toRows(measured));
+      if (!isComparing) continue;
+      const name = `${size} plans: ${search.name}`;
+      measures.push({ name: `${name}, µs`, turns: pairTimes(measured) });
+      answers.set(
+        name,
+        await takeTurn([own, third], async ({ send }) => JSON.parse(await send(search.toBody(50))).hits),
+      );
+    }
+    reports.push(table(rows));
+    if (size !== sizes.at(-1)) console.log(reports.at(-1));
+  }
+  return { measures, answers, report: reports.join('\n\n') };
+}
+
+/** Returns the times of this checkout and the other commit in each turn. The first side is the plain index. */
+function pairTimes([, own, other]: readonly Measured[]): Pair<number>[] {
+  return own?.slices.map(({ tookUs }, turn) => [tookUs, other?.slices[turn]?.tookUs ?? Number.NaN]) ?? [];
+}
 
 function readSizes({ devEnv }: Place): number[] {
   const sizes = devEnv['PLANBASE_BENCH_SIZES']?.split(',').map(Number) ?? [4_000, federal.plans];
@@ -77,9 +106,14 @@ function openPlain({ env, elasticsearchUrl }: Place): Side {
   };
 }
 
-async function startSide(place: Place, name: string, bunOptions: readonly string[]): Promise<Side> {
+async function startSide(
+  place: Place,
+  name: string,
+  root: string,
+  bunOptions: readonly string[] = [],
+): Promise<Side> {
   const env = { ...place.env, NAME_PREFIX: namePrefix };
-  const { url, pid } = await startRole({ ...place, env }, 'api', ownRoot, bunOptions);
+  const { url, pid } = await startRole({ ...place, env }, 'api', root, bunOptions);
   const headers = { authorization: `Bearer ${place.token}` };
   return { name, apiPid: pid, send: (body) => post(`${url}/v1/elastic/plans/_search`, body, headers) };
 }
@@ -116,8 +150,7 @@ async function requireSameResults({ name, toBody }: PlanSearch, sides: readonly 
     throw new Error(`The results of "${name}" are empty or differ: ${JSON.stringify(results)}`);
 }
 
-/** Returns a row for each side. Each figure is the median of its own turns, so the parts need not add up. */
-async function measure(place: Place, { toBody }: PlanSearch, sides: readonly Side[]): Promise<string[][]> {
+async function measure(place: Place, { toBody }: PlanSearch, sides: readonly Side[]): Promise<Measured[]> {
   const contenders = sides.map((side) => {
     const slices: Slice[] = [];
     return { ...side, slices, ask: (bound: number) => side.send(toBody(bound)) };
@@ -129,6 +162,11 @@ async function measure(place: Place, { toBody }: PlanSearch, sides: readonly Sid
       if (turn >= 0) contender.slices.push(slice);
     }
   }
+  return contenders;
+}
+
+/** Returns a row for each side. Each figure is the median of its own turns, so the parts need not add up. */
+function toRows(contenders: readonly Measured[]): string[][] {
   return contenders.map(({ name, slices }, at) => {
     const toMs = (part: keyof Slice) => (median(slices.map((slice) => slice[part])) / 1_000).toFixed(2);
     const cpu = (['cpuUs', 'apiUs', 'redisUs', 'elasticsearchUs'] as const).map(toMs);

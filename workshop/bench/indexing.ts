@@ -3,7 +3,7 @@ import { inGroups } from '../../src/lib/groups.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Bench, Place } from './bench.ts';
 import { federal } from './federal-market.ts';
-import { cpuUsOfProcesses, listPidsOf } from './harness/cpu.ts';
+import { compilersCpuUs, cpuUsOfProcesses, listPidsOf } from './harness/cpu.ts';
 import { openOwnIndex, untilMerged } from './harness/own-index.ts';
 import { openPlainIndex } from './harness/plain-index.ts';
 import { ownRoot } from './harness/processes.ts';
@@ -12,8 +12,10 @@ import { listNamedPlans } from './named-plans.ts';
 
 const syntheticPlans = 500;
 const plansPerBulk = 100;
-/** Fills in which Java compiles Elasticsearch's code. */
-const warmUps = 2;
+/** Each side first indexes this many plans, while Java compiles Elasticsearch's code. */
+const warmUpPlans = 7_000;
+/** Each fill creates an index, so a file of a few plans would otherwise take hours. */
+const maxWarmUps = 30;
 
 type OpenIndex = () => ReturnType<typeof openPlainIndex>;
 
@@ -21,7 +23,7 @@ export const indexingBench: Bench = {
   name: 'indexing',
   about:
     "Elasticsearch's CPU, disk space, and documents for a plan, beside a plain index. PLANBASE_BENCH_PLANS can name an NDJSON file of your own plans",
-  minutes: 3,
+  minutes: 5,
   parts: ['redis', 'es01', 'es02', 'es03'],
   async run(place) {
     const plans = await readPlans(place);
@@ -38,10 +40,12 @@ export const indexingBench: Bench = {
 };
 
 async function measure(place: Place, sides: Pair<OpenIndex>, plans: readonly Plan[]): Promise<Measure[]> {
+  const warmUps = Math.min(Math.ceil(warmUpPlans / plans.length), maxWarmUps);
   const turns = await takeTurns(sides, warmUps + place.slices, (open) => fill(place, open, plans));
   const counted = turns.slice(warmUps);
   return [
     toMeasure('indexing a plan, µs', counted, ({ cpuUs }) => cpuUs),
+    toMeasure("  of that, Java's compilers", counted, ({ compilersUs }) => compilersUs),
     toMeasure('a plan in the index, bytes', counted, ({ bytes }) => bytes),
     toMeasure('its documents', counted, ({ documents }) => documents),
     toMeasure('its documents, including nested ones', counted, ({ allDocuments }) => allDocuments),
@@ -63,9 +67,11 @@ async function fill(place: Place, open: OpenIndex, plans: readonly Plan[]) {
   const { search, index, write } = await open();
   const pids = listPidsOf(place, /^es\d/);
   const beforeUs = cpuUsOfProcesses(pids);
+  const compilersBeforeUs = compilersCpuUs(place);
   for (const bulk of inGroups(plans, plansPerBulk)) await write(bulk);
   await untilMerged(search, index);
   const cpuUs = (cpuUsOfProcesses(pids) - beforeUs) / plans.length;
+  const compilersUs = (compilersCpuUs(place) - compilersBeforeUs) / plans.length;
   // The size in the index's statistics may be ten seconds old.
   const segments = await search.cat.segments({ index, bytes: 'b', format: 'json' });
   const { count } = await search.count({ index });
@@ -75,6 +81,7 @@ async function fill(place: Place, open: OpenIndex, plans: readonly Plan[]) {
     segments.reduce((sum, segment) => sum + Number(segment[column]), 0) / plans.length;
   return {
     cpuUs,
+    compilersUs,
     bytes: perPlan('size'),
     documents: count / plans.length,
     allDocuments: perPlan('docs.count'),

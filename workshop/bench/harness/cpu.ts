@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { listPids, readStat } from '../../../local/proc/identity.ts';
 import type { Place } from '../bench.ts';
 
@@ -28,6 +28,29 @@ export function cpuUsOfTrees(pids: readonly number[]): number[] {
     return toCpuUs(stats.get(pid)) + (children.get(pid) ?? []).reduce((us, child) => us + sum(child), 0);
   };
   return pids.map(sum);
+}
+
+/**
+ * Returns the CPU time that Java's compilers have used in Elasticsearch's nodes, in microseconds. While it grows
+ * quickly, the nodes have not warmed up. On many cores, Java ends idle compiler threads, whose time is then missing.
+ */
+export function compilersCpuUs(place: Place): number {
+  const threads = listPidsOf(place, /^es\d/).flatMap((pid) =>
+    readdirSync(`/proc/${pid}/task`).map((thread) => `/proc/${pid}/task/${thread}/stat`),
+  );
+  return threads.reduce((us, path) => us + readCompilerUs(path), 0);
+}
+
+/** Returns the CPU time of a compiler's thread, and 0 for any other. Linux cuts a thread's name to 15 characters. */
+function readCompilerUs(statPath: string): number {
+  try {
+    const fields = readFileSync(statPath, 'latin1').split(' CompilerThre) ')[1]?.split(' ');
+    // Only utime and stime belong to the thread.
+    return toCpuUs(fields?.slice(0, 13));
+  } catch {
+    // The thread has ended since it was listed.
+    return 0;
+  }
 }
 
 /** Longer than a process waits before it starts background work. */
