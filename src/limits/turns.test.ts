@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { Turns } from './turns.ts';
+import { runBlocking, Turns } from './turns.ts';
 
 test('runs a limited number of tasks of each owner at a time, in order', async () => {
   const turns = new Turns(2);
@@ -21,4 +21,14 @@ test('runs a limited number of tasks of each owner at a time, in order', async (
   for (const name of ['a1', 'a3', 'a4', 'b1']) tasks.get(name)?.resolve(name);
   expect(await Promise.all(results.toSpliced(1, 1))).toEqual(['a1', 'a3', 'a4', 'b1']);
   expect(started).toEqual(['a1', 'a2', 'b1', 'a3', 'a4']);
+});
+
+test("a request that arrives during one owner's burst of blocking work does not wait for the whole burst", async () => {
+  const order = [];
+  const run = (owner) => runBlocking(owner, () => order.push(owner));
+  const burst = Array.from({ length: 16 }, () => run('busy'));
+  await new Promise((resolve) => setImmediate(resolve));
+  await Promise.all([run('other'), ...burst]);
+  expect(order).toHaveLength(17);
+  expect(order.indexOf('other')).toBeLessThanOrEqual(2);
 });

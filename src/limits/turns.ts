@@ -1,3 +1,5 @@
+import { nextTurn } from '../lib/in-turns.ts';
+
 interface Owner {
   running: number;
   /** For each waiting task, oldest first, the function that lets it start. */
@@ -35,4 +37,15 @@ export class Turns {
       }
     }
   }
+}
+
+/** All requests of a process share its one event loop. */
+const eventLoop = new Turns(1);
+
+/**
+ * Runs synchronous work that may block the process for a tenth of a second. Owners take turns, and pending I/O is
+ * handled in between. A burst of such work would otherwise block for seconds, and make other requests time out.
+ */
+export function runBlocking<Result>(owner: string, work: () => Result): Promise<Result> {
+  return eventLoop.run(owner, () => nextTurn().then(work));
 }

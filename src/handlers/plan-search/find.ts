@@ -10,6 +10,7 @@ import {
 import { TooCostlyError } from '../../es/search-errors.ts';
 import { Failure } from '../../lib/failure.ts';
 import type { JsonObject } from '../../lib/json/value.ts';
+import { runBlocking } from '../../limits/turns.ts';
 import { chargedTo } from '../limits.ts';
 import { type IndexRead, readIndex } from '../read-index.ts';
 import { cursorLifetimeMs } from '../search/cursors.ts';
@@ -51,13 +52,14 @@ interface Run {
 export async function find(reader: Reader, body: JsonObject, options: FindOptions = {}): Promise<Searched> {
   const { context, caller, budget } = reader;
   const { snapshot, scroll } = options;
+  const bounds = toBounds(reader);
 
   // 1. Translate, and 2. compile.
   const compile = createCompiler(reader, body, options);
-  const compiled = compile({});
+  const compiled = await runBlocking(bounds.owner, () => compile({}));
 
   // 3. Check the index. `readIndex` checks it again at the end, and repeats the steps from here on if it has changed.
-  const scope = { org: caller.all ? undefined : caller.org, bounds: toBounds(reader), snapshot };
+  const scope = { org: caller.all ? undefined : caller.org, bounds, snapshot };
   const resetBudget = budget.mark();
   return readIndex(context, scope, async (index) => {
     resetBudget();
