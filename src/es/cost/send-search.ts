@@ -68,7 +68,8 @@ export async function sendSearch<Source>(
     return answer;
   };
   // The request cache copies a result, so only small searches use it.
-  if (!needsTrial && reservedBytes === 0) {
+  const isSmall = !needsTrial && bytes <= smallBytes;
+  if (isSmall && reservedBytes === 0) {
     const preferredHosts = request.index === search.names.plans ? search.listShardHosts?.() : undefined;
     return sendCached(search, request, (sent) => send(sent, { signal, context: { preferredHosts } }));
   }
@@ -81,7 +82,10 @@ export async function sendSearch<Source>(
     if (needsTrial) requireFit(await measureByTrial(search, request, sendTrial), budget.maxBytes);
     // A costly search is not canceled when its client leaves. If it were canceled right after being sent, it might not
     // be in Elasticsearch's task list yet, and `untilEnded` would release its share of the budget too early.
-    const answer = await send(request, { opaqueId });
+    const sendInTurn = (sent: estypes.SearchRequest) => send(sent, { opaqueId });
+    const answer = await (isSmall && isCacheable
+      ? sendCached(search, request, sendInTurn)
+      : sendInTurn(request));
     release();
     return answer;
   } catch (error) {
