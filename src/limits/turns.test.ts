@@ -25,10 +25,22 @@ test('runs a limited number of tasks of each owner at a time, in order', async (
 
 test("a request that arrives during one owner's burst of blocking work does not wait for the whole burst", async () => {
   const order = [];
-  const run = (owner) => runBlocking(owner, () => order.push(owner));
+  const run = (owner) => runBlocking(owner, new AbortController().signal, () => order.push(owner));
   const burst = Array.from({ length: 16 }, () => run('busy'));
   await new Promise((resolve) => setImmediate(resolve));
   await Promise.all([run('other'), ...burst]);
   expect(order).toHaveLength(17);
   expect(order.indexOf('other')).toBeLessThanOrEqual(2);
+});
+
+test('blocking work is skipped if its client disconnects while it waits', async () => {
+  const [staying, leaving] = [new AbortController(), new AbortController()];
+  const done = [];
+  const [, skipped] = await Promise.allSettled([
+    runBlocking('busy', staying.signal, () => leaving.abort()),
+    runBlocking('busy', leaving.signal, () => done.push('second')),
+    runBlocking('busy', staying.signal, () => done.push('third')),
+  ]);
+  expect(done).toEqual(['third']);
+  expect(skipped.reason.detail).toBe('The client has disconnected.');
 });

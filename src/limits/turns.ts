@@ -45,7 +45,8 @@ const eventLoop = new Turns(1);
 /**
  * Runs synchronous work that may block the process for a tenth of a second. Owners take turns, and pending I/O is
  * handled in between. A burst of such work would otherwise block for seconds, and make other requests time out.
+ * Throws like `nextTurn`, without running the work, if the client has disconnected by then.
  */
-export function runBlocking<Result>(owner: string, work: () => Result): Promise<Result> {
-  return eventLoop.run(owner, () => nextTurn().then(work));
+export function runBlocking<Result>(owner: string, signal: AbortSignal, work: () => Result): Promise<Result> {
+  return eventLoop.run(owner, () => nextTurn(signal).then(work));
 }

@@ -35,7 +35,7 @@ export interface FindOptions {
  * Compiles the client's search with the findings of earlier attempts, such as the bounds of histograms. Throws
  * `Failure('malformed-body')` if it is invalid.
  */
-type Compile = (known: Earlier & { readonly forms?: EntryForms }) => PlanSearch;
+type Compile = (known: Earlier & { readonly forms?: EntryForms }) => Promise<PlanSearch>;
 
 /** What the steps of one search share. */
 interface Run {
@@ -52,14 +52,13 @@ interface Run {
 export async function find(reader: Reader, body: JsonObject, options: FindOptions = {}): Promise<Searched> {
   const { context, caller, budget } = reader;
   const { snapshot, scroll } = options;
-  const bounds = toBounds(reader);
 
   // 1. Translate, and 2. compile.
   const compile = createCompiler(reader, body, options);
-  const compiled = await runBlocking(bounds.owner, () => compile({}));
+  const compiled = await compile({});
 
   // 3. Check the index. `readIndex` checks it again at the end, and repeats the steps from here on if it has changed.
-  const scope = { org: caller.all ? undefined : caller.org, bounds, snapshot };
+  const scope = { org: caller.all ? undefined : caller.org, bounds: toBounds(reader), snapshot };
   const resetBudget = budget.mark();
   return readIndex(context, scope, async (index) => {
     resetBudget();
@@ -98,11 +97,15 @@ export const toBounds = ({ context, principal, signal }: Reader) => ({
 const incomplete = (reason: string) =>
   new Failure('unavailable', `The result would be incomplete: ${reason}. Search again.`);
 
-function createCompiler({ context, caller }: Reader, body: JsonObject, options: FindOptions): Compile {
+function createCompiler(reader: Reader, body: JsonObject, options: FindOptions): Compile {
+  const { context, caller } = reader;
+  const { owner, signal } = toBounds(reader);
   const { hasTypedKeys = false, scroll } = options;
   const common = { hasTypedKeys, timeoutMs: context.searchTimeoutMs, nowMs: scroll?.nowMs ?? Date.now() };
-  return (known) => {
-    const compiled = compilePlanSearch(caller, body, { ...common, ...known });
+  return async (known) => {
+    const compiled = await runBlocking(owner, signal, () =>
+      compilePlanSearch(caller, body, { ...common, ...known }),
+    );
     if ('faults' in compiled) throw toRefusal(compiled.faults);
     return scroll?.after ? { ...compiled, search: { ...compiled.search, after: scroll.after } } : compiled;
   };
@@ -119,7 +122,7 @@ async function fitToIndex(
 ): Promise<PlanSearch> {
   const { compilation } = search;
   const forms = compilation.entries.length > 0 ? await index.chooseForms() : compilation.forms;
-  const fitting = forms === compilation.forms ? search : compile({ ...known, forms });
+  const fitting = forms === compilation.forms ? search : await compile({ ...known, forms });
   await index.require(fitting.compilation);
   return fitting;
 }
@@ -174,7 +177,7 @@ async function sendFirst(run: Run, send: Send, search: PlanSearch, known: Earlie
     // A simpler search may find other values, so the bounds of histograms must be probed again.
     next = { simplified };
   }
-  return sendFirst(run, send, await fitToIndex(run, run.compile(next), next), next);
+  return sendFirst(run, send, await fitToIndex(run, await run.compile(next), next), next);
 }
 
 /**
