@@ -331,3 +331,11 @@ test('a cross_fields filter that is too large for Elasticsearch is tried within 
   const { warnings } = compile(body, { simplified: compile(body).shorten() });
   expect(warnings).toEqual([expect.stringContaining('within one custom field')]);
 });
+
+test('cross_fields searches a whole timestamp only in custom.*, so that no other field scores twice', () => {
+  const countNameClauses = (text) =>
+    JSON.stringify(compile({ query: across(text, ['planName', 'custom.*']) }).search).match(/"planName/g)
+      .length;
+  // The second text has the same form, but is no timestamp.
+  expect(countNameClauses('2026-01-01 10:00:00')).toBe(countNameClauses('2026-13-01 10:00:00'));
+});

@@ -263,14 +263,16 @@ function searchAcross(
   // Whether a clause is in `nested` decides which conditions beside it are refused as ambiguous. Up to 1.6.0, a single
   // text field was not split into words, so each of its parts is in `nested` exactly if the whole would be.
   const isSpread = texts.length === 1 && spansLists(fields, place);
-  const isOneOfSeveral = texts.length === 1 ? isSpread || countsWords(words) : needsSeveral;
-  const searchTexts = (part: Words) => searchEach({ ...part, isOneOfSeveral }, texts, matchWords, place);
+  const isOneOfSeveral =
+    texts.length === 1 ? isSpread || countsWords(words) : needsSeveral || spansLists(texts, place);
+  const searchIn = (searched: readonly SearchedField[], part: Words) =>
+    searchEach({ ...part, isOneOfSeveral }, searched, matchWords, place);
   const byWord = singleWords.map((query) =>
-    bestOf(searchTexts({ ...words, query, countRequired: undefined }), tieBreaker),
+    bestOf(searchIn(texts, { ...words, query, countRequired: undefined }), tieBreaker),
   );
   // A timestamp may have a space, and `custom.*` finds it only as a whole.
-  const isTimestamp = texts.some(isWholeMap) && readTimestamp(words.query) !== undefined;
-  const asTimestamp = isTimestamp ? searchTexts(words) : [];
+  const isTimestamp = readTimestamp(words.query) !== undefined;
+  const asTimestamp = isTimestamp ? searchIn(texts.filter(isWholeMap), words) : [];
   const inOthers = searchEach({ ...words, isOneOfSeveral: isSpread }, others, matchWords, place);
   return bestOf([combineWords(words, byWord), ...asTimestamp, ...inOthers], tieBreaker);
 }
