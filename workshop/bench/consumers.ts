@@ -13,7 +13,7 @@ import { federal } from './federal-market.ts';
 import { compilersCpuUs, cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { ownRoot, startRole } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
-import type { Pair } from './harness/turns.ts';
+import { pairTurns } from './harness/turns.ts';
 import { listNamedPlans } from './named-plans.ts';
 import { openRedis, untilProjected } from './plans.ts';
 
@@ -56,9 +56,7 @@ export const consumersBench: Bench = {
     const [own = [], other = []] = await measure(place, roots);
     const measures = consumerCounts.map((number) => ({
       name: `a backlog with ${count(number, 'consumer')}, ms`,
-      turns: own.flatMap(({ consumers, tookMs }, at): Pair<number>[] =>
-        consumers === number ? [[tookMs, other[at]?.tookMs ?? Number.NaN]] : [],
-      ),
+      turns: pairTurns([withConsumers(own, number), withConsumers(other, number)], ({ tookMs }) => tookMs),
     }));
     const appendix = `Here: ${describe(own)}\n\nThe other commit: ${describe(other)}`;
     return { measures, answers: new Map(), appendix };
@@ -154,8 +152,11 @@ async function requireFound({ apiUrl, token }: Place, plans: number): Promise<vo
     throw new Error(`A search for ${plans} plans returned ${text}`);
 }
 
+const withConsumers = (drains: readonly Drain[], number: number) =>
+  drains.filter(({ consumers }) => consumers === number);
+
 function describe(drains: readonly Drain[]): string {
-  const columns = consumerCounts.map((number) => drains.filter(({ consumers }) => consumers === number));
+  const columns = consumerCounts.map((number) => withConsumers(drains, number));
   const row = (name: string, read: (column: readonly Drain[]) => number | undefined, digits = 0) => [
     name,
     ...columns.map((column) => (read(column)?.toFixed(digits) ?? '–').padStart(6)),

@@ -10,7 +10,7 @@ import { type PlanSearch, planSearches } from './elastic-searches.ts';
 import { federal } from './federal-market.ts';
 import { ownRoot, startRole } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
-import { type Measure, type Pair, takeTurn } from './harness/turns.ts';
+import { type Measure, type Pair, pairTurns, takeTurn } from './harness/turns.ts';
 import { measureSlice, pickCopay, type Slice } from './search-sides.ts';
 
 /** Until Java has compiled Elasticsearch's code, a search costs two to three times as much. A round has 18 searches. */
@@ -84,7 +84,7 @@ async function measureSizes(place: Place, otherRoot?: string) {
 
 /** Returns the times of this checkout and the other commit in each turn. The first side is the plain index. */
 function pairTimes([, own, other]: readonly Measured[]): Pair<number>[] {
-  return own?.slices.map(({ tookUs }, turn) => [tookUs, other?.slices[turn]?.tookUs ?? Number.NaN]) ?? [];
+  return pairTurns([own?.slices, other?.slices], ({ tookUs }) => tookUs);
 }
 
 function readSizes({ devEnv }: Place): number[] {

@@ -9,7 +9,7 @@ import type { Bench, Place } from './bench.ts';
 import { openOwnIndex, storeId, untilMerged } from './harness/own-index.ts';
 import { ownRoot } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
-import type { Pair } from './harness/turns.ts';
+import { type Pair, pairTurns } from './harness/turns.ts';
 import { openRedis } from './plans.ts';
 import { type Catalog, catalogs, type Shape } from './search-catalogs.ts';
 import {
@@ -42,11 +42,10 @@ export const searchBench: Bench = {
   run: async (place) => describe((await measure(place, [ownRoot])).rows),
   async compare(place, roots) {
     const { rows, answers } = await measure(place, roots);
-    const measures = rows.map(({ name, slices }) => {
-      const [own = [], other = []] = [slices.get('here'), slices.get('other commit')];
-      const turns = own.map(({ cpuUs }, turn): Pair<number> => [cpuUs, other[turn]?.cpuUs ?? Number.NaN]);
-      return { name: `${name}, CPU in µs`, turns };
-    });
+    const measures = rows.map(({ name, slices }) => ({
+      name: `${name}, CPU in µs`,
+      turns: pairTurns([slices.get('here'), slices.get('other commit')], ({ cpuUs }) => cpuUs),
+    }));
     return { measures, answers, appendix: describe(rows) };
   },
 };

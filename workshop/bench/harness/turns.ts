@@ -46,6 +46,15 @@ export const mapPair = <From, To>([own, other]: Pair<From>, map: (value: From) =
   map(other),
 ];
 
+/** Pairs the figures of two sides that were collected in separate lists, turn by turn. */
+export const pairTurns = <Result>(
+  [own = [], other = []]: Pair<readonly Result[] | undefined>,
+  toFigure: (result: Result) => number,
+): Pair<number>[] => {
+  const otherFigures = other.map(toFigure);
+  return own.map((result, turn) => [toFigure(result), otherFigures[turn] ?? Number.NaN]);
+};
+
 export const toMeasure = <Result>(
   name: string,
   turns: readonly Pair<Result>[],
