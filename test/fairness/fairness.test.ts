@@ -66,7 +66,8 @@ test('small writes neither fail nor wait for the backlog of a busy organization'
   // Without its consumer, the index has the whole backlog to catch up with.
   await roles['search-consumer'].stop();
   const measured = [
-    ['api', 512],
+    // The peak varies from about 400 to 525 MiB between runs. Buffering the exports would add up to 480 MB.
+    ['api', 600],
     ['relay', 256],
     ['history-consumer', 256],
   ] as const;
