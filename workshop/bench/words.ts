@@ -14,7 +14,9 @@ import { listNamedPlans, org } from './named-plans.ts';
 /** Only the plans whose indexing is measured have all their benefits. */
 const plansPerTurn = 200;
 const fewBenefits = 2;
-const warmUps = 3;
+const indexingWarmUps = 3;
+/** Turns of searches that are not counted, because Java is still compiling Elasticsearch's code. */
+const searchWarmUps = 60;
 const searchRounds = 5;
 
 /** 1.0.0 finds the same plans for these. */
@@ -65,14 +67,14 @@ async function measure<Turn>(
     return (readCpuUs() - beforeUs) / count;
   };
   const batches = [...inGroups(listNamedPlans(), plansPerTurn)];
-  const turns = Math.min(warmUps + slices, batches.length);
+  const turns = Math.min(indexingWarmUps + slices, batches.length);
   const indexing = await repeat(batches.length, (side, turn) => {
     const benefits = turn < batches.length - turns ? fewBenefits : federal.benefits;
     const plans = batches.at(-1 - turn)?.map((make) => make(benefits)) ?? [];
     return timeEach(plans.length, () => side.write(plans));
   });
   await Promise.all(pids.map(untilIdle));
-  const searches = await repeat(turns, (side) =>
+  const searches = await repeat(searchWarmUps + slices, (side) =>
     timeEach(searchRounds * texts.length, async () => {
       for (let round = 0; round < searchRounds; round++) for (const text of texts) await side.find(text);
     }),
