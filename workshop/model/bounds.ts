@@ -84,6 +84,12 @@ export const isLiveReplaced = (bounds: Bounds): boolean => bounds.rebuilds > 0 |
 /** Whether the index reconciler may have to create the live generation again. */
 export const isLiveLost = ({ wipes, empties }: Bounds): boolean => wipes + empties > 0;
 
+/** Whether a fault can leave a plan pending without a message: a message is lost, a plan fails, or data is lost. */
+export function mayNeedOverdueClaims(bounds: Bounds): boolean {
+  const mayFail = bounds.refusals + bounds.nextRefusals > 0;
+  return bounds.hostileQueue || mayFail || hasOtherRedis(bounds) || isLiveLost(bounds);
+}
+
 /** Returns the maximum number of generations at the same time. */
 export function generationCount(bounds: Bounds): number {
   return bounds.rebuilds > 0 ? 2 : 1;

@@ -1,18 +1,20 @@
 import type { Model } from './action.ts';
 import { isUnnoticed } from './actions/index-reconciler.ts';
-import { isLiveLost, objectCount } from './bounds.ts';
+import { at } from './at.ts';
+import { isLiveLost, mayNeedOverdueClaims, objectCount } from './bounds.ts';
 import { numberName, objectName, planName } from './format.ts';
 import { lowestScore } from './numbers.ts';
-import { has, mayHave } from './plans.ts';
-import { isInDoubt } from './range.ts';
+import { has, isAnnounced, mayHave } from './plans.ts';
+import { isInDoubt, needsBackfill } from './range.ts';
 import { exists, seen } from './search-index.ts';
-import type { State } from './state.ts';
+import { type State, stages } from './state.ts';
 
 /** Returns the violated invariant of this state, if any. */
 export function broken(state: State, model: Model): string | undefined {
   if (state.repeated === 1) return 'a number was issued twice';
   return (
     aliasFault(state) ??
+    strandedFault(state, model) ??
     historyFault(state) ??
     linkFault(state) ??
     (isUntold(state, model) ? undefined : promiseFault(state, model))
@@ -27,6 +29,28 @@ function aliasFault(state: State): string | undefined {
   // The index was removed, and the index reconciler will create another one.
   if (isUnnoticed(state) || state.redis.isLiveUncreated === 1) return undefined;
   return exists(state, state.alias) ? undefined : 'the alias points to no generation';
+}
+
+/**
+ * Checks that something leads to the next write of each pending plan: a message, a requested repair, a place in
+ * `backfill`, or a writer. Without this check, the claim of overdue plans would hide a rule that forgets a plan.
+ */
+function strandedFault(state: State, { bounds }: Model): string | undefined {
+  if (mayNeedOverdueClaims(bounds)) return undefined;
+  for (const [p, plan] of state.redis.plans.entries()) {
+    if (plan.pending === 0 || plan.token !== 0 || needsBackfill(state.redis, plan)) continue;
+    if (!isAnnounced(state, p) && !hasWriter(state, p))
+      return `${planName(p)} waits until it is overdue, although no message was lost`;
+  }
+  return undefined;
+}
+
+/** Whether a consumer has the plan's message, and has yet to mark the plan. */
+function hasWriter({ consumers }: State, p: number): boolean {
+  return consumers.some(({ inFlight, unread }) => {
+    const { stage } = at(inFlight, p);
+    return has(unread, p) || (stage !== stages.idle && stage !== stages.marked);
+  });
 }
 
 function historyFault(state: State): string | undefined {

@@ -7,6 +7,7 @@ import { scenarios } from './scenarios.ts';
  */
 export const rules = {
   tokenAtMark: ['mark compares the repair token', 'forgotten deletes'],
+  endedRepairIsNotNew: ['mark does not take a repair that has ended for a new one', 'no fault'],
   epochAtMark: ['mark compares the epoch', 'rebuild'],
   exactDelete: [
     'a repair deletes a document at exactly the version found, not at the revision of the plan',
@@ -24,6 +25,14 @@ export const rules = {
   overtakenKeepsNewerRepair: [
     'the write of a plan that has changed meanwhile ends only the repair that it has read',
     'forgotten deletes',
+  ],
+  overtakenEndsRejection: [
+    'the accepted write of a plan that has changed meanwhile ends its rejection by the next generation',
+    'endless edits, refused by the next',
+  ],
+  lateWriteKeepsRejection: [
+    'a write that does not raise searchable ends no rejection',
+    'rebuild, refused after a late write',
   ],
   repairAfterRemoval: ['a plan that lost an object during its write is repaired', 'forgotten deletes'],
   repairAfterNewerMark: [

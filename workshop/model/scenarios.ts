@@ -4,6 +4,10 @@ const hostile = { hostileQueue: true, crashes: true } as const;
 
 /** What happens in each scenario, and the bounds that are not minimal. All can be explored completely. */
 const table: Readonly<Record<string, readonly [about: string, bounds: Partial<Bounds>]>> = {
+  'no fault': [
+    'one plan is edited while two consumers write it; nothing fails',
+    { commits: 3, consumers: 2 },
+  ],
   visibility: [
     'one plan; searches see writes only after a refresh',
     { ...hostile, consumers: 2, refreshes: true },
@@ -113,6 +117,10 @@ const table: Readonly<Record<string, readonly [about: string, bounds: Partial<Bo
     'a plan is edited during each of its writes, also during a repair and a rebuild',
     { commits: 3, rebuilds: 1, needlessRepairs: 1, endlessEdits: true },
   ],
+  'endless edits, refused by the next': [
+    'a plan that the new index has rejected is corrected, and then edited during each of its writes',
+    { commits: 3, rebuilds: 1, nextRefusals: 1, endlessEdits: true },
+  ],
   'rebuild of two plans': ['a rebuild while a child moves', { plans: 2, consumers: 2, rebuilds: 1 }],
   'rebuild, refused content': [
     'a rebuild with a plan that the index rejects',
@@ -125,6 +133,10 @@ const table: Readonly<Record<string, readonly [about: string, bounds: Partial<Bo
   'rebuild, refused by the next': [
     'a rebuild with a plan that only the new index rejects',
     { ...hostile, rebuilds: 1, nextRefusals: 1 },
+  ],
+  'rebuild, refused after a late write': [
+    'the new index rejects a plan while another consumer still writes an earlier revision',
+    { consumers: 2, rebuilds: 1, nextRefusals: 1 },
   ],
   'abandoned rebuild': [
     'a rebuild may be abandoned at any moment, and another one follows',

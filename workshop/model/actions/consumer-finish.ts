@@ -137,10 +137,11 @@ export const failPlan: Action = {
 
 /** Compares revision, epoch and repair token with those that the consumer has read. */
 function compare(redis: Redis, plan: Plan, inFlight: InFlight, rules: Rules) {
+  const isRepairOver = plan.token === 0 && rules.endedRepairIsNotNew;
   return {
     revision: inFlight.revision === plan.revision,
     epoch: !rules.epochAtMark || inFlight.epoch === redis.epoch,
-    token: !rules.tokenAtMark || inFlight.token === plan.token,
+    token: !rules.tokenAtMark || inFlight.token === plan.token || isRepairOver,
   };
 }
 
@@ -188,6 +189,8 @@ function markPlan(redis: Redis, plan: Plan, inFlight: InFlight, rules: Rules): v
   // matters only after outside changes to the index, which suspend the invariants, so it is not listed in `rules`.
   const isTrusted = same.token || plan.pending > lowestScore;
   if (same.epoch && isAccepted && isTrusted && inFlight.revision < plan.revision && rules.overtakenAdvances) {
+    const isNewer = inFlight.revision > plan.searchable || !rules.lateWriteKeepsRejection;
+    if (isNewer && rules.overtakenEndsRejection) plan.rejected = 0;
     plan.searchable = Math.max(plan.searchable, inFlight.revision);
     if (plan.pending !== 0 && plan.pending <= inFlight.revision) plan.pending = afterwards;
     if (same.token || !rules.overtakenKeepsNewerRepair) plan.token = 0;
