@@ -1,7 +1,8 @@
 import { beforeEach, expect, test } from 'bun:test';
 import { forgetRemoved } from '../../src/store/indexing/changes.ts';
 import { replaceLive } from '../../src/store/indexing/index-loss.ts';
-import { mark } from '../../src/store/indexing/projection.ts';
+import { failPlan, mark } from '../../src/store/indexing/projection.ts';
+import { readRebuild } from '../../src/store/indexing/rebuild.ts';
 import { requestRepairs } from '../../src/store/indexing/repair.ts';
 import { claim } from '../support/store.ts';
 import { startStore } from './own-store.ts';
@@ -10,6 +11,7 @@ const { store, create, replace, remove, read, indexing, markPlans, startRebuild 
 const readScore = (key = 'pending:org:o') => store.redis.zscore(`{planbase}:${key}`, 'p');
 const after = ({ revision }) => String(Number(revision) + 1);
 const listClaimable = async () => (await claim(store, 10, 60_000)).plans;
+const listRejected = async () => (await readRebuild(store)).rejections.map(({ plan }) => plan);
 let edits = 0;
 const edit = (objects = ['p', 'a', 'b']) =>
   replace('p', { body: `{"edit":${++edits}}`, objects, ifMatch: '*' });
@@ -54,6 +56,16 @@ test('a repair ends although its plan was edited meanwhile', async () => {
   expect(await listClaimable()).toEqual([]);
 });
 
+test('an index write fails its plan although the repair that it has read has ended', async () => {
+  await requestRepairs(store, ['p']);
+  const older = await read('p');
+  await edit();
+  const newer = await read('p');
+  await mark(store, [older]);
+  expect(await failPlan(store, newer, 'no good')).toBe(true);
+  expect(await indexing('p')).toMatchObject({ state: 'failed', reason: 'no good' });
+});
+
 test('an index write that began before a repair was requested neither ends it nor counts as progress', async () => {
   const written = await read('p');
   await requestRepairs(store, ['p']);
@@ -91,6 +103,30 @@ test.each([
   await edit();
   await mark(store, [{ ...written, claim: held.claim, refusedByNext }]);
   expect(await readScore('backfill')).toBe(score);
+});
+
+test('a corrected plan no longer fails the rebuild, although it is edited during every index write', async () => {
+  await startRebuild();
+  await mark(store, [{ ...(await read('p')), refusedByNext: 'no good' }]);
+  await edit();
+  const corrected = await read('p');
+  await edit();
+  expect(await listRejected()).toEqual(['p']);
+  expect(await mark(store, [corrected])).toEqual(['kept']);
+  expect(await listRejected()).toEqual([]);
+});
+
+test.each([
+  ['an older revision', () => edit()],
+  ['the rejected revision', async () => {}],
+])('a late index write of %s does not end a rejection by the next generation', async (_, change) => {
+  await startRebuild();
+  const late = await read('p');
+  await change();
+  await mark(store, [{ ...(await read('p')), refusedByNext: 'no good' }]);
+  await edit();
+  await mark(store, [late]);
+  expect(await listRejected()).toEqual(['p']);
 });
 
 test('a changing plan does not hold up the organization that had its ID before', async () => {

@@ -82,14 +82,16 @@ function api.present(_, args)
   return answer
 end
 
--- Compares revision, epoch and repair token of a plan with those that the consumer has read.
+-- Compares revision, epoch and repair token of a plan with those that the consumer has read. The token counts as the
+-- same unless a newer repair is waiting. It is missing if another write has ended the repair that both have read, and
+-- then nobody else would come back to the plan.
 local function compare(plan, seen, epoch)
   local fields = redis.call('HMGET', plan_key(plan), 'revision', 'org', 'formerOrgs', 'searchable', 'at', 'searchableAt')
   local revision = fields[1] or '0'
   local token = text(redis.call('HGET', REPAIR, plan))
   return { revision = revision, org = fields[2], former = fields[3], searchable = fields[4] or '0', at = fields[5],
     searchable_at = fields[6], token = token, same_revision = revision == seen.revision, same_epoch = epoch == seen.epoch,
-    same_token = token == seen.token }
+    same_token = token == seen.token or token == '' }
 end
 
 -- Ends the pending and failed states of a plan, and its repair.
@@ -147,12 +149,16 @@ end
 
 -- Records that every generation has `seen.revision`, although the plan has changed since. Clients and rebuilds then
 -- stop waiting for that revision, so they make progress even if the plan changes during every write.
-local function advance(plan, found, seen)
+local function advance(plan, found, seen, state)
   local written = tonumber(seen.revision)
   local score = tonumber(redis.call('ZSCORE', PENDING, plan) or 0)
   -- A score of 0 means that the index may lack the plan, which only the requested repair can rule out.
   if score == 0 and not found.same_token then return end
-  if tonumber(found.searchable) < written then set_fields(plan, found, 'searchable', seen.revision) end
+  if tonumber(found.searchable) < written then
+    set_fields(plan, found, 'searchable', seen.revision)
+    -- A rejection by the next generation makes its revision `searchable`, so only a newer write gets here and ends it.
+    accept(state, plan)
+  end
   if score <= written then
     -- The new score is not the current revision, because a wait for a revision in between would end too early.
     local next_revision = digits(written + 1)
@@ -162,7 +168,7 @@ local function advance(plan, found, seen)
   finish_claim(plan, seen.claim)
   if found.same_token then
     redis.call('HDEL', REPAIR, plan)
-  elseif found.token ~= '' then
+  else
     request_write(plan)
   end
 end
@@ -189,7 +195,7 @@ local function mark_one(seen, state, now_ms)
   local written = tonumber(seen.revision)
   local needs_repair = not found.same_epoch or may_have_restored(plan, found, written)
   -- `reason` means that the next generation has rejected the plan, and lacks it.
-  if found.same_epoch and not seen.reason and written < tonumber(revision) then advance(plan, found, seen) end
+  if found.same_epoch and not seen.reason and written < tonumber(revision) then advance(plan, found, seen, state) end
   if not needs_repair then return 'kept' end
   set_pending(plan, found.org, 'LT', found.same_epoch and digits(written + 1) or '0')
   redis.call('HSET', REPAIR, plan, digits(next_number()))
