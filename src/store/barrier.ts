@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { toReason } from '../lib/error-reason.ts';
 
 /*
  * The replication barrier holds back a reply from Redis until enough replicas have the data behind it, so that no
@@ -37,6 +38,12 @@ const demoted = /^(UNBLOCKED|MOVED|READONLY|CLUSTERDOWN)|WAIT cannot be used/;
 
 /** Too few replicas have the data behind an answer, so a failover could lose it. This counts as a lost connection. */
 export class NotReplicatedError extends Error {}
+
+/**
+ * A command of the barrier has failed, with the error in `cause`. That error says nothing about the commands before it,
+ * which Redis may have run. So this, too, counts as a lost connection, and a write's outcome is unknown.
+ */
+export class BarrierError extends Error {}
 
 const barriers = new WeakMap<Redis, Barrier>();
 
@@ -77,7 +84,10 @@ class Barrier {
 
   /** Waits for the replicas. All callers in one turn of the event loop share one wait. */
   pass(): Promise<void> {
-    this.#next ??= this.#wait(this.#redis.stream);
+    this.#next ??= this.#wait(this.#redis.stream).catch((error: unknown) => {
+      if (error instanceof NotReplicatedError) throw error;
+      throw new BarrierError(`the replicas could not be asked: ${toReason(error)}`, { cause: error });
+    });
     return this.#next;
   }
 

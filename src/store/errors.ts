@@ -1,6 +1,6 @@
 import { describeNewer, restoringDetail, restoringFormat, storeFormat } from '../format.ts';
 import { Failure } from '../lib/failure.ts';
-import { NotReplicatedError } from './barrier.ts';
+import { BarrierError, NotReplicatedError } from './barrier.ts';
 
 /** Converts errors of Redis into failures for callers, here and nowhere else. */
 
@@ -52,6 +52,7 @@ export function isConnectionFault(error: unknown): error is Error {
  * configuration. Any other error is a bug of Planbase and is returned unchanged.
  */
 export function asFailure(error: unknown): unknown {
+  if (error instanceof BarrierError) return asFailure(error.cause);
   if (error instanceof NotReplicatedError) return unavailable('redis: too few replicas', error);
   if (error instanceof RefusedError)
     return new Failure('unavailable', error.message, { retryAfterS: 30, reason: 'redis: refused' });

@@ -166,11 +166,11 @@ async function send(
     // Ask for the replicas' confirmation before making the call, so that ioredis sends both in one round trip. The
     // barrier waits for the end of this turn of the event loop, so its `WAIT` still follows the call.
     const replicated = untilReplicated(redis);
-    const [answer] = await Promise.all([
-      // ioredis has a variant with buffers of every command, but declares no type for this one.
-      redis[method as 'fcall'](`${prefix}_${name}`, 1, names.state, ...args),
-      replicated,
-    ]);
+    // If both fail, the call's own error is thrown, because only that can tell that nothing was written.
+    replicated.catch(() => {});
+    // ioredis has a variant with buffers of every command, but declares no type for this one.
+    const answer = await redis[method as 'fcall'](`${prefix}_${name}`, 1, names.state, ...args);
+    await replicated;
     return answer;
   };
   try {

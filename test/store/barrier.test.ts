@@ -2,12 +2,15 @@ import { beforeEach, expect, test } from 'bun:test';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Redis } from 'ioredis';
 import { createLogger } from '../../src/lib/log.ts';
+import { raiseBarrier } from '../../src/store/barrier.ts';
 import { readRecent } from '../../src/store/cache/recent.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openBlocking, openStore, untilReady } from '../../src/store/connection.ts';
 import { checkDurability, listWarnings } from '../../src/store/durability.ts';
 import { readHead } from '../../src/store/feed/exports.ts';
+import { readDeclaration, writeDeclaration } from '../../src/store/markets.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { atEnd } from '../support/at-end.ts';
 import { freePort, startRedis } from '../support/redis.ts';
@@ -112,6 +115,86 @@ test('a primary that becomes a replica confirms no write that it holds', async (
   await untilHeld();
   await expectDemoted(() => write, 'outcome-unknown');
   thaw();
+});
+
+test.each(['publish', 'wait'])(
+  'a stored write has an unknown outcome if Redis refuses %s',
+  async (command) => {
+    const market = { org: 'o', state: 'TX', year: 2027 };
+    await primary.store.redis.acl('SETUSER', 'default', `-${command}`);
+    try {
+      expect(await outcomeOf(commit(store, create(command), 500))).toMatchObject({ code: 'outcome-unknown' });
+      const declared = writeDeclaration(store, market, { optionalPlans: [command] });
+      expect(await outcomeOf(declared)).toMatchObject({ code: 'outcome-unknown' });
+      // A read has no outcome, and still says that an operator must act.
+      const read = await outcomeOf(readPlan(store, everyone, command));
+      expect(read).toMatchObject({ code: 'unavailable', message: expect.stringContaining('an operator') });
+    } finally {
+      await primary.store.redis.acl('SETUSER', 'default', `+${command}`);
+    }
+    expect(await readPlan(store, everyone, command)).toMatchObject({ body: '{}' });
+    expect(await readDeclaration(store, market)).toEqual({ optionalPlans: [command] });
+  },
+);
+
+/** Creates a plan on a connection of its own, and calls `disturb` between the commit and the barrier's commands. */
+async function createDisturbed(plan: string, disturb) {
+  const own = openStore(primary.url, logger);
+  await untilReady(own.redis, 60_000);
+  let disturbed: Promise<unknown> | undefined;
+  raiseBarrier(own.redis, async () => {
+    // Redis answers in order, so the commit's answer has arrived after this one.
+    disturbed ??= own.redis.ping().then(() => disturb(own));
+    await disturbed;
+    return { required: 1, known: 1 };
+  });
+  try {
+    return await outcomeOf(commit(own, create(plan), 2_000));
+  } finally {
+    closeStore(own);
+  }
+}
+
+test('a stored write has an unknown outcome if a script keeps Redis busy at the barrier', async () => {
+  const { redis } = primary.store;
+  const other = new Redis(primary.url);
+  await other.config('SET', 'busy-reply-threshold', 1);
+  let script: Promise<unknown> | undefined;
+  const outcome = await createDisturbed('busy', async () => {
+    script = outcomeOf(other.eval('while true do end', 0));
+    await until('Redis is busy', 20_000, async () => /BUSY/.test(String(await outcomeOf(redis.ping()))));
+  });
+  await redis.script('KILL');
+  await script;
+  await other.config('SET', 'busy-reply-threshold', 5_000);
+  other.disconnect();
+  expect(outcome).toMatchObject({ code: 'outcome-unknown' });
+  expect(await readPlan(store, everyone, 'busy')).toMatchObject({ body: '{}' });
+});
+
+test('a stored write has an unknown outcome if its connection ends before the barrier sends anything', async () => {
+  // A connection to a former primary is ended while its replicas are counted.
+  expect(await createDisturbed('cut', closeStore)).toMatchObject({ code: 'outcome-unknown' });
+  expect(await readPlan(store, everyone, 'cut')).toMatchObject({ body: '{}' });
+});
+
+test('a write that Redis itself refuses is unavailable, although the barrier fails, too', async () => {
+  await primary.store.redis.acl('SETUSER', 'default', '-fcall', '-publish');
+  try {
+    expect(await outcomeOf(commit(store, create('refused'), 5_000))).toMatchObject({ code: 'unavailable' });
+  } finally {
+    await primary.store.redis.acl('SETUSER', 'default', '+fcall', '+publish');
+  }
+  expect(await readPlan(store, everyone, 'refused')).toBeUndefined();
+});
+
+test('a write that was never sent is unavailable, even if the barrier fails first', async () => {
+  const own = openStore(`redis://127.0.0.1:${silentPorts[0]}`, logger);
+  raiseBarrier(own.redis, () => Promise.reject(new Error('no replicas could be counted')));
+  const declared = writeDeclaration(own, { org: 'o', state: 'TX', year: 2027 }, { optionalPlans: [] });
+  const outcome = await outcomeOf(declared);
+  closeStore(own);
+  expect(outcome).toMatchObject({ code: 'unavailable' });
 });
 
 test('without a majority of Sentinels, all replicas must have a write', async () => {
