@@ -129,6 +129,20 @@ test.each([
   expect(await listRejected()).toEqual(['p']);
 });
 
+test('a late index write does not end a newer rejection although the plan has failed since', async () => {
+  await startRebuild();
+  const held = await claim(store, 10, 60_000);
+  const late = await read('p');
+  await edit();
+  await mark(store, [{ ...(await read('p')), refusedByNext: 'no good' }]);
+  await edit();
+  // The claim has kept the plan in the backfill, so this leaves it without a searchable revision.
+  await failPlan(store, await read('p'), 'no good either');
+  expect(await indexing('p')).toMatchObject({ state: 'failed', searchable: 0 });
+  await mark(store, [{ ...late, claim: held.claim }]);
+  expect(await listRejected()).toEqual(['p']);
+});
+
 test('a changing plan does not hold up the organization that had its ID before', async () => {
   await remove('p');
   await store.redis.del('{planbase}:reserved');

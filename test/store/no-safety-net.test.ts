@@ -4,13 +4,14 @@
  */
 import { beforeEach, expect, test } from 'bun:test';
 import fc from 'fast-check';
+import { claimPlans } from '../../src/store/indexing/claims.ts';
 import { replaceLive } from '../../src/store/indexing/index-loss.ts';
 import { mark, readPresent } from '../../src/store/indexing/projection.ts';
-import { claim } from '../support/store.ts';
 import { startStore } from './own-store.ts';
 
 const { store, create, replace, remove, indexing } = await startStore();
-const dayMs = 86_400_000;
+/** No claim expires, and no plan is overdue, within this time. */
+const neverMs = 1e11;
 const consumers = [0, 1, 2];
 
 beforeEach(() => replaceLive(store, {}, []));
@@ -25,8 +26,8 @@ function beginRound() {
   const revisions = new Map();
   /** The plans of the messages that wait in the queues. */
   const messages = [];
-  /** What each consumer has claimed but not read, and what it has read but not marked. */
-  const work = consumers.map(() => ({ claimed: [], written: [] }));
+  /** What each consumer has claimed but not read, what it has read but not marked, and its finished claims. */
+  const work = consumers.map(() => ({ claimed: [], written: [], finished: [] }));
   let serial = 0;
 
   async function write(name, change) {
@@ -50,22 +51,29 @@ function beginRound() {
     addChild: (plan) => write(plan, (children = []) => [...children, newChild()]),
     removeChild: (plan) => write(plan, (children = []) => children.slice(1)),
     delete: (plan) => write(plan, () => undefined),
+    /** Like a real consumer, it gives its finished claims back, because a plan that needed no write is still claimed. */
     async claim(consumer) {
-      const { plans, claim: id } = await claim(store, 10, dayMs);
-      work[consumer].claimed.push(...plans.map((plan) => ({ plan, claim: id })));
+      const { claimed, finished } = work[consumer];
+      const returned = finished.splice(0).map(({ plan, claim }) => [plan, claim]);
+      const request = { limit: 10, claimMs: neverMs, overdueMs: neverMs, returned };
+      const { plans, claim } = await claimPlans(store, request);
+      claimed.push(...plans.map((plan) => ({ plan, claim })));
     },
     /** Reads what the consumer has claimed, or else the plan of the next message. */
     async read(consumer) {
-      const { claimed, written } = work[consumer];
+      const { claimed, written, finished } = work[consumer];
       const requests =
         claimed.length > 0 ? claimed.splice(0) : messages.splice(0, 1).map((plan) => ({ plan }));
       const snapshots = await readPresent(store, requests, Number.MAX_SAFE_INTEGER);
       for (const [i, snapshot] of snapshots.entries()) {
         if (snapshot !== undefined) written.push({ ...snapshot, claim: requests[i].claim });
+        else if (requests[i].claim !== undefined) finished.push(requests[i]);
       }
     },
     async mark(consumer) {
-      await mark(store, work[consumer].written.splice(0));
+      const written = work[consumer].written.splice(0);
+      await mark(store, written);
+      work[consumer].finished.push(...written.filter(({ claim }) => claim !== undefined));
     },
   };
 
@@ -77,7 +85,7 @@ function beginRound() {
     do {
       for (const consumer of consumers) await steps.read(consumer);
       for (const consumer of consumers) await steps.mark(consumer);
-      await steps.claim(0);
+      for (const consumer of consumers) await steps.claim(consumer);
     } while (hasWork());
     for (const [plan, revision] of revisions) {
       const expected = { state: 'searchable', searchable: Number(revision) };

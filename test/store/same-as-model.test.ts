@@ -52,7 +52,8 @@ function runModel(action, input) {
   Object.assign(state.consumers[0].inFlight[0], { ...read, stage: stages.refreshed });
   expect(action.apply(state, [0, 0], model)).toBe(true);
   const { searchable, pending, token, backfill, rejected, failed } = plan;
-  return { searchable, pending, token, backfill, rejected, failed };
+  // The model takes for granted that a consumer can claim each requested repair.
+  return { searchable, pending, token, backfill, rejected, failed, isRepairForgotten: false };
 }
 
 /** Stores each input as a plan. A script does that many times faster than separate commands. */
@@ -70,8 +71,11 @@ const storeInputs = `
     end
     if input.leaving > 0 then redis.call('ZADD', root .. 'leaving:' .. plan, input.leaving, 'child') end
     if input.token > 0 then redis.call('HSET', root .. 'repair', plan, input.token) end
+    if input.token > 0 and input.backfill == 0 then redis.call('ZADD', root .. 'claims', 0, plan) end
     if input.backfill == 1 then redis.call('ZADD', root .. 'backfill', 0, plan) end
-    if input.rejected == 1 then redis.call('HSET', root .. 'rejections:1', plan, '{}') end
+    if input.rejected == 1 then
+      redis.call('HSET', root .. 'rejections:1', plan, cjson.encode({ revision = tostring(input.searchable) }))
+    end
   end`;
 
 /** Reads the plans in the model's terms. */
@@ -88,6 +92,8 @@ const readResults = `
       backfill = redis.call('ZSCORE', root .. 'backfill', plan) and 1 or 0,
       rejected = redis.call('HEXISTS', root .. 'rejections:1', plan),
       failed = to_score(failure and cjson.decode(failure).pending),
+      isRepairForgotten = redis.call('HEXISTS', root .. 'repair', plan) == 1 and
+        not (redis.call('ZSCORE', root .. 'claims', plan) or redis.call('ZSCORE', root .. 'backfill', plan)),
     }
   end
   return cjson.encode(results)`;

@@ -83,8 +83,8 @@ function api.present(_, args)
 end
 
 -- Compares revision, epoch and repair token of a plan with those that the consumer has read. The token counts as the
--- same unless a newer repair is waiting. It is missing if another write has ended the repair that both have read, and
--- then nobody else would come back to the plan.
+-- same unless a newer repair is waiting. If there is none, another write has ended the repair that both have read. To
+-- take that for a change would leave the plan pending for a repair that nobody has requested.
 local function compare(plan, seen, epoch)
   local fields = redis.call('HMGET', plan_key(plan), 'revision', 'org', 'formerOrgs', 'searchable', 'at', 'searchableAt')
   local revision = fields[1] or '0'
@@ -156,8 +156,8 @@ local function advance(plan, found, seen, state)
   if score == 0 and not found.same_token then return end
   if tonumber(found.searchable) < written then
     set_fields(plan, found, 'searchable', seen.revision)
-    -- A rejection by the next generation makes its revision `searchable`, so only a newer write gets here and ends it.
-    accept(state, plan)
+    -- `fail` can reset `searchable` to 0, so a write may raise it and still be older than a rejection.
+    if rejected_revision(state, plan) < written then accept(state, plan) end
   end
   if score <= written then
     -- The new score is not the current revision, because a wait for a revision in between would end too early.

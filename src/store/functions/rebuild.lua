@@ -40,6 +40,12 @@ local function reject(state, plan, revision, reason)
   return true
 end
 
+-- Returns the revision of a plan that the next generation has rejected, or 0.
+local function rejected_revision(state, plan)
+  local rejection = state.rebuild and redis.call('HGET', rejections_key(state.rebuild), plan)
+  return rejection and tonumber(cjson.decode(rejection).revision) or 0
+end
+
 -- Removes a plan from the rejections, because every generation has accepted it.
 local function accept(state, plan)
   if state.rebuild then redis.call('HDEL', rejections_key(state.rebuild), plan) end
