@@ -41,7 +41,7 @@ export class NotReplicatedError extends Error {}
 
 /**
  * A command of the barrier has failed, with the error in `cause`. That error says nothing about the commands before it,
- * which Redis may have run. So this, too, counts as a lost connection, and a write's outcome is unknown.
+ * which Redis may have run. So a write's outcome is unknown, while a read fails as it would for that error.
  */
 export class BarrierError extends Error {}
 

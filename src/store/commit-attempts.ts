@@ -1,5 +1,6 @@
 /** Sends a commit or a transaction until Redis answers, always with the same ID, so that it is made at most once. */
 import { Failure } from '../lib/failure.ts';
+import { BarrierError } from './barrier.ts';
 import { measureClock } from './clock.ts';
 import { refreshClock, type Store, untilReady } from './connection.ts';
 import {
@@ -39,7 +40,10 @@ export interface Full {
 }
 
 /** The answers that are the same for commits and transactions. */
-type Answer = Full | { readonly outcome: 'too-late' | 'too-many-plans' };
+type Answer =
+  | Full
+  | { readonly outcome: 'too-late' | 'too-many-plans' }
+  | { readonly outcome: 'interrupted'; readonly reason: string };
 
 /** For each limit: why a write is rejected, and after how many seconds to retry. */
 const boundDetails = {
@@ -79,7 +83,9 @@ export async function sendUntilAnswered<Outcome>(
     try {
       answer = await sendOnce(store, () => send(terms), endsMs - Date.now());
     } catch (error) {
-      throw toThrownError(error);
+      if (!(error instanceof BarrierError)) throw toThrownError(error);
+      mayHaveCommitted = true;
+      throw toThrownError(asFailure(error));
     }
     if (answer === 'unsent' || answer === 'unknown') {
       mayHaveCommitted ||= answer === 'unknown';
@@ -91,7 +97,8 @@ export async function sendUntilAnswered<Outcome>(
     mayHaveCommitted = false;
     if (answer.outcome === 'full') throw storeFull(answer);
     if (answer.outcome === 'too-many-plans') throw tooManyPlans(store);
-    // All outcomes but the three in `Answer` are for the caller to interpret.
+    if (answer.outcome === 'interrupted') throw interrupted(store, answer.reason);
+    // All outcomes but those in `Answer` are for the caller to interpret.
     if (answer.outcome !== 'too-late') return answer as Outcome;
     // By Redis' clock, the deadline had passed. Our estimate of that clock may have been wrong, and `sendOnce` has
     // measured it again. So convert the deadline again, and retry if there is time left.
@@ -127,6 +134,8 @@ async function sendOnce(
   } catch (error) {
     // `GroupCommit` refuses a commit that would arrive too late. That is not a lost connection.
     if (error instanceof Failure) throw error;
+    // Redis has refused the wait for its replicas, and would refuse another attempt, too.
+    if (error instanceof BarrierError && !isConnectionFault(error.cause)) throw error;
     if (wasRedirected(error)) return 'unsent';
     if (isConnectionFault(error)) return isSent && !wasNeverSent(error) ? 'unknown' : 'unsent';
     throw asFailure(error);
@@ -136,6 +145,15 @@ async function sendOnce(
 export function storeFull({ bound }: Full): Failure {
   const [reason, retryAfterS] = boundDetails[bound];
   return new Failure('unavailable', `${reason} Nothing was written; retry later.`, { retryAfterS });
+}
+
+/** Returns the failure for a write that Redis has stored in part, as when its ACL lacks a command. */
+function interrupted({ logger }: Store, reason: string): Failure {
+  logger.error({ reason }, 'transaction interrupted');
+  return new Failure(
+    'outcome-unknown',
+    'The store failed while it was writing. Read the plans before you retry.',
+  );
 }
 
 function tooManyPlans({ maxPlans }: Store): Failure {

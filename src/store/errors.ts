@@ -41,7 +41,7 @@ const codesByMessage = [
 
 /**
  * Returns whether the connection failed, so that it is unknown whether the command ran; false for an error that Redis
- * has returned.
+ * has returned to that command. A `BarrierError` counts as a failed connection, whatever its cause.
  */
 export function isConnectionFault(error: unknown): error is Error {
   return error instanceof Error && error.name !== replyError;

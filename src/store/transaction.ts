@@ -78,8 +78,7 @@ export type TransactionOutcome =
 type Answer =
   | TransactionOutcome
   | { readonly outcome: 'too-large' }
-  | { readonly outcome: 'declarations-full' }
-  | { readonly outcome: 'interrupted'; readonly reason: string };
+  | { readonly outcome: 'declarations-full' };
 
 /** Commits all writes or none. Behaves and throws like `commit`, and throws `Failure('body-too-large')` at a limit. */
 export async function transact(
@@ -138,12 +137,6 @@ async function attempt(
       throw new Failure(
         'body-too-large',
         "The markets would have more than 5,000 optionalPlans, or exceed the organization's limits for declarations. Declare their benchmarkPlans again, with empty optionalPlans.",
-      );
-    case 'interrupted':
-      store.logger.error({ reason: answer.reason }, 'transaction interrupted');
-      throw new Failure(
-        'outcome-unknown',
-        'The store failed while it was writing. Read the plans before you retry.',
       );
     case 'committed':
       for (const { plan, outcome, revision } of answer.items)

@@ -123,7 +123,12 @@ test.each(['publish', 'wait'])(
     const market = { org: 'o', state: 'TX', year: 2027 };
     await primary.store.redis.acl('SETUSER', 'default', `-${command}`);
     try {
-      expect(await outcomeOf(commit(store, create(command), 500))).toMatchObject({ code: 'outcome-unknown' });
+      expect(await outcomeOf(commit(store, create(command), 60_000))).toMatchObject({
+        code: 'outcome-unknown',
+        cause: { reason: 'redis: NOPERM' },
+      });
+      const check = request(command, { operation: 'check', ifMatch: '*' });
+      expect(await outcomeOf(commit(store, check, 60_000))).toMatchObject({ code: 'unavailable' });
       const declared = writeDeclaration(store, market, { optionalPlans: [command] });
       expect(await outcomeOf(declared)).toMatchObject({ code: 'outcome-unknown' });
       // A read has no outcome, and still says that an operator must act.
@@ -138,7 +143,7 @@ test.each(['publish', 'wait'])(
 );
 
 /** Creates a plan on a connection of its own, and calls `disturb` between the commit and the barrier's commands. */
-async function createDisturbed(plan: string, disturb) {
+async function createDisturbed(plan: string, deadlineMs: number, disturb) {
   const own = openStore(primary.url, logger);
   await untilReady(own.redis, 60_000);
   let disturbed: Promise<unknown> | undefined;
@@ -149,7 +154,7 @@ async function createDisturbed(plan: string, disturb) {
     return { required: 1, known: 1 };
   });
   try {
-    return await outcomeOf(commit(own, create(plan), 2_000));
+    return await outcomeOf(commit(own, create(plan), deadlineMs));
   } finally {
     closeStore(own);
   }
@@ -160,7 +165,7 @@ test('a stored write has an unknown outcome if a script keeps Redis busy at the 
   const other = new Redis(primary.url);
   await other.config('SET', 'busy-reply-threshold', 1);
   let script: Promise<unknown> | undefined;
-  const outcome = await createDisturbed('busy', async () => {
+  const outcome = await createDisturbed('busy', 60_000, async () => {
     script = outcomeOf(other.eval('while true do end', 0));
     await until('Redis is busy', 20_000, async () => /BUSY/.test(String(await outcomeOf(redis.ping()))));
   });
@@ -174,18 +179,8 @@ test('a stored write has an unknown outcome if a script keeps Redis busy at the 
 
 test('a stored write has an unknown outcome if its connection ends before the barrier sends anything', async () => {
   // A connection to a former primary is ended while its replicas are counted.
-  expect(await createDisturbed('cut', closeStore)).toMatchObject({ code: 'outcome-unknown' });
+  expect(await createDisturbed('cut', 2_000, closeStore)).toMatchObject({ code: 'outcome-unknown' });
   expect(await readPlan(store, everyone, 'cut')).toMatchObject({ body: '{}' });
-});
-
-test('a write that Redis itself refuses is unavailable, although the barrier fails, too', async () => {
-  await primary.store.redis.acl('SETUSER', 'default', '-fcall', '-publish');
-  try {
-    expect(await outcomeOf(commit(store, create('refused'), 5_000))).toMatchObject({ code: 'unavailable' });
-  } finally {
-    await primary.store.redis.acl('SETUSER', 'default', '+fcall', '+publish');
-  }
-  expect(await readPlan(store, everyone, 'refused')).toBeUndefined();
 });
 
 test('a write that was never sent is unavailable, even if the barrier fails first', async () => {

@@ -4,7 +4,7 @@ import { transactionLimits } from '../../src/store/transaction.ts';
 import { readStream } from '../support/store.ts';
 import { callerOf, startStore } from './own-store.ts';
 
-const { store, transact, create, replace, markPlans } = await startStore();
+const { store, send, transact, create, replace, markPlans } = await startStore();
 const { streamBytes } = store;
 afterEach(() => Object.assign(store, { streamBytes, maxPlans: undefined }));
 
@@ -99,4 +99,18 @@ test('an error in the middle of writing is an unknown outcome, and leaves the st
   await create('c');
   const [, second, third] = await readStream(store);
   expect([second.plan, third.previous]).toEqual(['b', second.revision]);
+});
+
+test.each([
+  ['a commit', (plan) => send(plan, { operation: 'create' })],
+  ['a transaction', (plan) => transact([[plan]])],
+])('%s that Redis refuses midway has an unknown outcome', async (_, write) => {
+  const writeWithout = async (command, plan) => {
+    await store.redis.acl('SETUSER', 'default', `-${command}`);
+    const outcome = await write(plan).catch((error) => error);
+    await store.redis.acl('SETUSER', 'default', `+${command}`);
+    return { code: outcome.code, isStored: (await store.redis.exists(`{planbase}:plan:${plan}`)) === 1 };
+  };
+  expect(await writeWithout('xadd', 'begun')).toEqual({ code: 'outcome-unknown', isStored: true });
+  expect(await writeWithout('mget', 'unbegun')).toEqual({ code: 'unavailable', isStored: false });
 });

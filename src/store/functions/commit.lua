@@ -341,6 +341,7 @@ do
     local ended = check_plan(request) or
       check_room(request, state, request.org, request.growth, before.living and 0 or 1) or check_objects(request, state)
     if ended then return ended end
+    state.has_begun = true
     local revision = write(request, before, state, request.gone, request.added)
     return { outcome = 'committed', revision = revision, created = not before.living or nil }
   end
@@ -427,8 +428,11 @@ do
     return at_most_once(request, state, decide)
   end
 
-  local function describe_error(thrown)
-    return type(thrown) == 'table' and thrown.err or tostring(thrown)
+  -- Returns the JSON answer to a request that has thrown an error. Redis cannot roll back, so the caller must learn
+  -- whether writing had begun.
+  local function describe_error(thrown, state)
+    local reason = type(thrown) == 'table' and thrown.err or tostring(thrown)
+    return cjson.encode(state.has_begun and { outcome = 'interrupted', reason = reason } or { error = reason })
   end
 
   phases = { at_most_once = at_most_once, read_state = read_state, read_plan = read_plan, visible_to = visible_to,
@@ -438,12 +442,13 @@ do
   -- ARGV: three arguments for each commit: `envelope`, `body`, and `objects`, as commit_one describes them.
   --
   -- Executes the commits one after the other, and returns a JSON list of their results. An unexpected error in one
-  -- commit becomes its `error`, and does not affect the others.
+  -- commit becomes its result, and does not affect the others.
   function api.commit(_, args)
     local answers, now, state = {}, now_us(), read_state()
     for i = 1, #args, 3 do
+      state.has_begun = false
       local done, answer = pcall(commit_one, args[i], args[i + 1], args[i + 2], now, state)
-      if not done then answer = cjson.encode({ error = describe_error(answer) }) end
+      if not done then answer = describe_error(answer, state) end
       answers[#answers + 1] = answer
     end
     save_state(state)

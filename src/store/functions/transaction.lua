@@ -61,7 +61,7 @@ do
   end
 
   local function write_all(request, state, org, changes, parts)
-    request.has_begun = true
+    state.has_begun = true
     if next(parts) then
       -- Write the market's declaration (markets.lua) before the plans. A declaration can state that the market `agrees`
       -- with the landscape file, the government's official list of plans. If it were newer than these plans, that
@@ -114,10 +114,7 @@ do
     end
     local done, answer = pcall(phases.at_most_once, request, state, decide)
     phases.save_state(state)
-    if not done then
-      local reason = phases.describe_error(answer)
-      answer = cjson.encode(request.has_begun and { outcome = 'interrupted', reason = reason } or { error = reason })
-    end
+    if not done then answer = phases.describe_error(answer, state) end
     return '[' .. answer .. ']'
   end
 end
