@@ -20,7 +20,7 @@ secrets: {}
 # keys as variables, and nothing from `secrets`.
 clientSecretName: ''
 
-# The PEM certificates of private CAs, in an existing Secret or ConfigMap.
+# The PEM certificates of private CAs, in an existing Secret or ConfigMap. Pods follow a change without a restart.
 ca:
   secretName: ''
   configMapName: ''

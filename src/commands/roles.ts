@@ -17,6 +17,7 @@ type LoadRole = () => Promise<
 
 /** Time to finish the work in flight after SIGTERM, so that the process ends within 10 s. */
 const drainMs = 9_000;
+const caFileEveryMs = 10_000;
 
 export const api = defineRole(
   'api',
@@ -62,6 +63,11 @@ async function runRole(role: string, load: LoadRole, env: Environment): Promise<
     const warnings = listWarnings(config, env).concat(checkTestDay() ?? []);
     for (const warning of warnings) logger.warn({ warning }, 'check settings');
     if (config.failpoint !== undefined) setFailpoint(config.failpoint);
+    const caFile = env['NODE_EXTRA_CA_CERTS'];
+    if (caFile) {
+      const { trackCaFile } = await import('../roles/ca-file.ts');
+      setInterval(trackCaFile(caFile, logger), caFileEveryMs).unref();
+    }
     const metrics = new Metrics();
     measureProcess(metrics, role);
     const stop = new AbortController();
