@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import type { Config, Environment } from '../config.ts';
 import { openSearch, type Search } from '../es/client.ts';
 import { toReason } from '../lib/error-reason.ts';
@@ -6,8 +7,9 @@ import { createLogger } from '../lib/log.ts';
 import { checkElasticsearch } from '../maintenance/doctor/check-elasticsearch.ts';
 import { checkAdmission, checkIssuer, checkToken } from '../maintenance/doctor/check-issuer.ts';
 import { checkLosses } from '../maintenance/doctor/check-losses.ts';
-import { checkQueues, checkRabbitmq } from '../maintenance/doctor/check-rabbitmq.ts';
+import { checkQueues, checkQueuesAreListed, checkRabbitmq } from '../maintenance/doctor/check-rabbitmq.ts';
 import { checkRedis } from '../maintenance/doctor/check-redis.ts';
+import { describeFailedCheck, isRefusedLogin } from '../maintenance/doctor/failed-check.ts';
 import type { Finding, Note } from '../maintenance/doctor/finding.ts';
 import { checkKernel } from '../maintenance/doctor/kernel.ts';
 import { toReport } from '../maintenance/doctor/report.ts';
@@ -55,13 +57,17 @@ async function checkAll(config: Config, values: Values<typeof options>, env: Env
   const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
   // HTTPS indicates production, because the token issuer of `./dev up` has no TLS.
   const isProduction = authIssuer.startsWith('https:');
+  const redisSettings = config.redisSentinels === undefined ? 'REDIS_URL' : 'REDIS_URL and REDIS_SENTINELS';
+  const searchSetting = `ELASTICSEARCH_URLS${config.elasticsearchApiKey === undefined ? '' : ' and ELASTICSEARCH_API_KEY'}`;
+  // The printed commands need this file as an option, because neither curl nor redis-cli reads the variable.
+  const caFile = env['NODE_EXTRA_CA_CERTS'] ? resolve(env['NODE_EXTRA_CA_CERTS']) : undefined;
   const found = await Promise.all([
-    orUnreachable('redis', 'REDIS_URL', withRedis(config)),
+    orUnreachable('redis', redisSettings, withRedis(config, caFile)),
     orUnreachable('rabbitmq', 'RABBITMQ_URL', checkRabbitmq(rabbitmqUrl)),
     management === undefined
       ? checkLocalQueues(config, env)
-      : orUnreachable('rabbitmq', '--rabbitmq-management', checkQueues(management, config)),
-    orUnreachable('elasticsearch', 'ELASTICSEARCH_URLS', withElasticsearch(config)),
+      : orUnreachable('rabbitmq', '--rabbitmq-management', withManagement(management, config)),
+    orUnreachable('elasticsearch', searchSetting, withElasticsearch(config, caFile)),
     checkKernel({
       redis: [redisUrl],
       elasticsearch: elasticsearchUrls,
@@ -99,45 +105,55 @@ async function orUnreachable(
   try {
     return await checking;
   } catch (error) {
-    const problem = `It could not be checked: ${toReason(error)}.`;
-    return [{ part, problem, fix: `Start it, or check ${setting} and that user's permissions.` }];
+    return [describeFailedCheck(part, setting, error)];
   }
 }
 
 /**
- * Checks the queues with the management API whose address `./dev` passes to its commands. Planbase works without that
- * API, so unless `--rabbitmq-management` asks for it, its absence is only a note.
+ * Checks the queues with the management API in `RABBITMQ_MANAGEMENT_URL`, which `./dev` passes to its commands.
+ * Planbase works without that API, so unless `--rabbitmq-management` asks for it, its absence is only a note.
  */
 async function checkLocalQueues(config: Config, env: Environment): Promise<(Finding | Note)[]> {
-  const unchecked: Note = {
-    part: 'rabbitmq',
-    note: 'Its nodes and queues were not checked. To find a stalled queue, add --rabbitmq-management URL.',
-  };
+  const unchecked = (why: string): Note[] => [
+    { part: 'rabbitmq', note: `Its nodes and queues were not checked${why}` },
+  ];
   const url = env['RABBITMQ_MANAGEMENT_URL'];
-  return url ? checkQueues(url, config).catch(() => [unchecked]) : [unchecked];
+  if (!url) return unchecked('. To find a stalled queue, add --rabbitmq-management URL.');
+  return withManagement(url, config).catch((error: unknown) =>
+    unchecked(` with RABBITMQ_MANAGEMENT_URL: ${toReason(error)}.`),
+  );
 }
 
-async function withRedis(config: Config): Promise<(Finding | Note)[]> {
+async function withManagement(url: string, config: Config): Promise<(Finding | Note)[]> {
+  return [...(await checkQueues(url, config)), ...(await checkQueuesAreListed(url, config))];
+}
+
+async function withRedis(config: Config, caFile: string | undefined): Promise<(Finding | Note)[]> {
   const store = openStore(config, logger, new Names(config.namePrefix));
+  // The connection reports a refused password only as an event, and keeps trying, as it does during an outage.
+  const refusal = Promise.withResolvers<never>();
+  store.redis.on('error', (error) => {
+    if (isRefusedLogin(error)) refusal.reject(error);
+  });
   try {
-    await untilReady(store.redis, connectMs);
+    await Promise.race([untilReady(store.redis, connectMs), refusal.promise]);
     const url = new URL(config.redisUrl);
     const { stream } = store.redis;
     // With Sentinel or a cluster, `REDIS_URL` may not name the primary, so take its address from the connection.
     const { isCluster } = await checkDurability(store);
     if ((isCluster || config.redisSentinels !== undefined) && 'remotePort' in stream)
       url.host = `${stream.remoteAddress}:${stream.remotePort}`;
-    const findings = await checkRedis(store, url.href);
+    const findings = await checkRedis(store, url.href, caFile);
     return [...(await withSearch(config, (search) => checkLosses({ store, search }))), ...findings];
   } finally {
     closeStore(store);
   }
 }
 
-function withElasticsearch(config: Config): Promise<(Finding | Note)[]> {
+function withElasticsearch(config: Config, caFile: string | undefined): Promise<(Finding | Note)[]> {
   const { elasticsearchUrls, elasticsearchApiKey } = config;
   return withSearch(config, (search) =>
-    checkElasticsearch(search, elasticsearchUrls[0] ?? '', elasticsearchApiKey !== undefined),
+    checkElasticsearch(search, elasticsearchUrls[0] ?? '', elasticsearchApiKey !== undefined, caFile),
   );
 }
 

@@ -1,5 +1,6 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { join } from 'node:path';
+import { $ } from 'bun';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { makeCertificates } from '../support/certificates.ts';
 import { runCommand } from '../support/command.ts';
@@ -54,6 +55,13 @@ test('doctor reaches a single Redis with a private CA, directly and through a Se
   expect(await findUnreachable({ REDIS_URL: `rediss://localhost:${port}` })).toEqual([]);
   const watched = { REDIS_URL: 'rediss://localhost', REDIS_SENTINELS: `localhost:${sentinel}` };
   expect(await findUnreachable({ ...watched, REDIS_REPLICAS: '0' })).toEqual([]);
+});
+
+test("doctor's redis-cli commands work with a private CA", async () => {
+  const env = { ...trusting, REDIS_URL: `rediss://localhost:${await startServer()}` };
+  const { lines } = await runCommand(['doctor', '--json'], env);
+  const { fix } = lines.map((line) => JSON.parse(line)).find(({ fix }) => fix?.includes('SET save'));
+  expect(await $`sh -c ${fix}`.text()).toBe('OK\nOK\nOK\n');
 });
 
 test('refuses an unknown CA', async () => {

@@ -3,14 +3,18 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { $ } from 'bun';
 import { redisAnswers } from '../../local/engines/redis.ts';
+import { openSearch } from '../../src/es/client.ts';
 import { mappingHash } from '../../src/es/generation.ts';
+import { checkElasticsearch } from '../../src/maintenance/doctor/check-elasticsearch.ts';
 import type { Finding, Note } from '../../src/maintenance/doctor/finding.ts';
 import { Names } from '../../src/names.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
 import { blockIndex, send } from '../support/indices.ts';
-import { token, until } from '../support/planbase.ts';
-import { freePort } from '../support/redis.ts';
+import { elasticsearch, token, until } from '../support/planbase.ts';
+import { freePort, startRedis } from '../support/redis.ts';
+import { makeRenewableCa, startTlsFront } from '../support/renewable-ca.ts';
+import { manage } from '../support/vhost.ts';
 
 const folder = makeFolder();
 const port = freePort();
@@ -52,18 +56,29 @@ test('the commands of findings about Redis fix it, also for its next start', asy
   for (let left = findings; left.length > 0; left = (await findAll()).filter(isAboutRedis)) {
     for (const { fix } of left) expect(await $`sh -c ${fix}`.text()).toEndWith('OK\n');
   }
+  // Less than an empty Redis uses.
+  await $`redis-cli -p ${port} CONFIG SET maxmemory 100kb && redis-cli -p ${port} CONFIG REWRITE`.quiet();
+  const [full] = (await findAll()).filter(isAboutRedis);
+  expect(full.fix).toContain('With Compose, raise REDIS_MEMORY');
+  const [command] = /redis-cli .*/.exec(full.fix);
+  expect(await $`sh -c ${command.replace('SIZE', '2gb')}`.text()).toBe('OK\nOK\nOK\n');
   await $`redis-cli -p ${port} SHUTDOWN`;
   await redis.exited;
   redis = await serve();
   expect((await findAll()).filter(({ part }) => part === 'redis')).toEqual([]);
 });
 
-test('finds an index that a full disk has made read-only, and opens it again', async () => {
+test('finds an index that a full disk has made read-only, and opens it again despite a private CA', async () => {
+  const ca = makeRenewableCa('own');
+  const caFile = join(folder, "the cluster's CA.crt");
+  await writeFile(caFile, ca.pem);
+  const { url } = await startTlsFront(elasticsearch, ca.server);
+  const secured = { ELASTICSEARCH_URLS: url, NODE_EXTRA_CA_CERTS: caFile };
   const { scope, history } = new Names('doctor');
   await send('PUT', `/${history}`);
   await blockIndex(history);
   const findBlocked = async () =>
-    (await findAll([], { NAME_PREFIX: scope })).filter(({ problem }) =>
+    (await findAll([], { NAME_PREFIX: scope, ...secured })).filter(({ problem }) =>
       problem.includes('is blocking writes'),
     );
   const [blocked] = await findBlocked();
@@ -111,6 +126,77 @@ test('finds unwatched disks and engines that do not respond', async () => {
   expect(unreachable.filter(({ problem }) => problem.includes(' be ')).map(({ part }) => part)).toEqual(
     expect.arrayContaining(['rabbitmq', 'elasticsearch', 'issuer']),
   );
+  expect(JSON.stringify(unreachable)).not.toContain('password');
+});
+
+test('does not advise more nodes for a full disk, because the history has one shard', async () => {
+  // The proxy reports a watermark that no disk meets. Setting one would disturb the other tests.
+  const disk = 'cluster.routing.allocation.disk';
+  const transient = { [`${disk}.threshold_enabled`]: 'true', [`${disk}.watermark.low`]: '1000pb' };
+  using proxy = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch({ url, method }) {
+      const { pathname, search } = new URL(url);
+      const real = await fetch(elasticsearch + pathname + search, { method });
+      const body =
+        pathname === '/_cluster/settings'
+          ? JSON.stringify({ ...(await real.json()), transient })
+          : await real.text();
+      const headers = { 'content-type': 'application/json', 'x-elastic-product': 'Elasticsearch' };
+      return new Response(body, { status: real.status, headers });
+    },
+  });
+  const found = await checkElasticsearch(
+    openSearch([proxy.url.href], 60_000, new Names('full')),
+    proxy.url.href,
+    false,
+  );
+  expect(found).toContainEqual({
+    part: 'elasticsearch',
+    problem: expect.stringMatching(/^The disk on /),
+    fix: expect.stringMatching(/^Enlarge the disk.* More nodes do not spread the history/),
+  });
+});
+
+test('tells a refused password from an engine that does not respond', async () => {
+  const withWrongPassword = (url) =>
+    Object.assign(new URL(url), { username: 'planbase', password: 'outdated' }).href;
+  const own = await startRedis();
+  // The instance's Elasticsearch has no users, so a proxy refuses in its place.
+  using proxy = Bun.serve({ hostname: '127.0.0.1', port: 0, fetch: () => new Response('', { status: 401 }) });
+  const findings = await findAll(
+    ['--rabbitmq-management', withWrongPassword(process.env['RABBITMQ_MANAGEMENT_URL'])],
+    {
+      REDIS_URL: withWrongPassword(own.url),
+      RABBITMQ_URL: withWrongPassword(process.env['RABBITMQ_URL']),
+      ELASTICSEARCH_URLS: withWrongPassword(proxy.url),
+    },
+  );
+  const refused = findings.filter(({ problem }) => problem.includes('refuses the user or password'));
+  expect(refused.map(({ fix }) => /^Correct the credentials in (\S+)\./.exec(fix)[1])).toEqual([
+    'REDIS_URL',
+    'RABBITMQ_URL',
+    '--rabbitmq-management',
+    'ELASTICSEARCH_URLS',
+  ]);
+  expect(JSON.stringify(findings)).not.toContain('outdated');
+});
+
+test('says why the management API refuses a user, or that it shows none of the queues', async () => {
+  const url = Object.assign(new URL(process.env['RABBITMQ_MANAGEMENT_URL']), {
+    username: 'onlooker',
+    password: 'secret',
+  });
+  const describeWith = async (tags: string) => {
+    await manage('PUT', 'users/onlooker', { password: 'secret', tags });
+    const { findings, notes } = await run([], { RABBITMQ_MANAGEMENT_URL: url.href });
+    expect(findings.map(({ part }) => part)).not.toContain('rabbitmq');
+    return notes.filter((note) => note.includes('queues were not checked')).join();
+  };
+  atEnd(() => manage('DELETE', 'users/onlooker'));
+  expect(await describeWith('management')).toMatch(/returned 401 "Not monitor user".* the tag monitoring/);
+  expect(await describeWith('monitoring')).toContain('has permissions on its virtual host');
 });
 
 test('checks the queues of a local instance without an option, and says so when it cannot', async () => {

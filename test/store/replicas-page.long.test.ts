@@ -1,18 +1,22 @@
-import { afterAll, expect, test } from 'bun:test';
+import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Subprocess } from 'bun';
+import { $, type Subprocess } from 'bun';
 import { readConfig } from '../../src/config.ts';
 import { createLogger } from '../../src/lib/log.ts';
+import { checkRedis } from '../../src/maintenance/doctor/check-redis.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore } from '../../src/store/connection.ts';
 import { checkDurability, listMissingReplicas, listWarnings } from '../../src/store/durability.ts';
+import { runCommand } from '../support/command.ts';
+import { freePort } from '../support/ports.ts';
 import { until } from '../support/until.ts';
 import { readRevision, request } from './own-store.ts';
 
 /*
  * Sets up a Redis with replicas as docs/operate/redis.md says, on three loopback addresses instead of three machines.
+ * Each test goes on with the servers as the one before has left them.
  */
 const page = await Bun.file(new URL('../../docs/operate/redis.md', import.meta.url)).text();
 const [, section = ''] = page.split('## Redis with replicas\n');
@@ -21,65 +25,139 @@ const [redisConf = '', sentinelConf = '', settings = ''] = [...section.matchAll(
 );
 const [, replicaLine = ''] = /`(replicaof .*?)`/.exec(section) ?? [];
 
+setDefaultTimeout(300_000);
 const folder = await mkdtemp(join(tmpdir(), 'planbase-replicas-'));
-const processes: Subprocess[] = [];
+const machines = ['127.0.0.21', '127.0.0.22', '127.0.0.23'];
+/** The path of a configuration file → the process that runs with it. */
+const processes = new Map<string, Subprocess>();
+const toFile = (machine: string, name: string) => join(folder, `${machine}-${name}`, name);
+const servers = machines.map((machine) => toFile(machine, 'redis.conf'));
+const sentinels = machines.map((machine) => toFile(machine, 'sentinel.conf'));
+
+function start(file: string): void {
+  const options = sentinels.includes(file) ? ['--sentinel'] : [];
+  const cwd = join(file, '..');
+  processes.set(file, Bun.spawn(['redis-server', file, ...options], { cwd, stdout: 'ignore' }));
+}
+
+async function stop(file: string, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+  processes.get(file).kill(signal);
+  await processes.get(file).exited;
+}
+
+/** Starts Redis on a machine. The first two lines of its file have the address of that machine. */
+async function install(machine: string, name: string, text: string): Promise<void> {
+  const [bind = '', announce = '', ...others] = text.split('\n');
+  const own = [bind, announce].map((line) => line.replace('127.0.0.21', machine));
+  const file = toFile(machine, name);
+  await mkdir(join(file, '..'));
+  await Bun.write(file, [...own, ...others].join('\n'));
+  start(file);
+}
+
+const toEnv = (password: string) =>
+  Object.fromEntries(
+    new URLSearchParams(settings.trim().replaceAll('PASSWORD', password).replaceAll('\n', '&')),
+  );
+const open = (password: string) =>
+  openStore(
+    readConfig(toEnv(password), ['rabbitmqUrl', 'elasticsearchUrls', 'authIssuer']),
+    createLogger('test', 'silent'),
+  );
+
+let store = open('PASSWORD');
 afterAll(async () => {
-  for (const each of processes) each.kill('SIGKILL');
-  await Promise.all(processes.map(({ exited }) => exited));
+  closeStore(store);
+  await Promise.all([...processes.keys()].map((file) => stop(file, 'SIGKILL')));
   await rm(folder, { recursive: true });
 });
 
-/** Starts Redis on a machine. The first two lines of its file have the address of that machine. */
-async function start(machine: string, name: string, text: string, ...options: string[]): Promise<Subprocess> {
-  const [bind = '', announce = '', ...others] = text.split('\n');
-  const own = [bind, announce].map((line) => line.replace('127.0.0.21', machine));
-  const home = join(folder, `${machine}-${name}`);
-  await mkdir(home);
-  await Bun.write(join(home, name), [...own, ...others].join('\n'));
-  const started = Bun.spawn(['redis-server', name, ...options], {
-    cwd: home,
-    stdout: Bun.file(join(home, 'log')),
+/** Returns the plan's revision, which stays the same if the write is repeated. */
+async function create(plan: string) {
+  const idempotency = { key: plan, fingerprint: '', owner: 'o' };
+  return readRevision(await commit(store, request(plan, { operation: 'create', idempotency }), 5_000));
+}
+
+async function createOnceConfirmed(plan: string): Promise<string> {
+  await until('a write is confirmed', 60_000, async () => Boolean(await create(plan)));
+  return create(plan);
+}
+
+const untilWhole = () =>
+  until('both replicas are in sync', 60_000, async () => {
+    const durability = await checkDurability(store);
+    return durability.replicas?.required === 2 && listMissingReplicas(durability).length === 0;
   });
-  processes.push(started);
-  return started;
+
+/** Kills the primary, and starts it again once another server confirms writes. */
+async function failOver(plan: string): Promise<void> {
+  const primary = toFile(store.redis.stream.remoteAddress, 'redis.conf');
+  await stop(primary, 'SIGKILL');
+  await createOnceConfirmed(plan);
+  start(primary);
+  await untilWhole();
 }
 
 test("the manual's setup of Redis replicas survives the loss of the primary", async () => {
-  const machines = ['127.0.0.21', '127.0.0.22', '127.0.0.23'];
   const replica = `${redisConf}${replicaLine.replace('10.0.0.', '127.0.0.')}\n`;
-  const primary = await start('127.0.0.21', 'redis.conf', redisConf);
-  for (const machine of machines.slice(1)) await start(machine, 'redis.conf', replica);
-  for (const machine of machines) await start(machine, 'sentinel.conf', sentinelConf, '--sentinel');
+  for (const machine of machines)
+    await install(machine, 'redis.conf', machine === machines[0] ? redisConf : replica);
+  for (const machine of machines) await install(machine, 'sentinel.conf', sentinelConf);
+  await untilWhole();
+  expect(listWarnings(await checkDurability(store))).toEqual([]);
+  const revision = await createOnceConfirmed('before');
+  await failOver('after');
+  expect((await create('after')) > revision).toBe(true);
+  // It was repeated, not written again.
+  expect(await create('before')).toBe(revision);
+});
 
-  const env = Object.fromEntries(new URLSearchParams(settings.trim().replaceAll('\n', '&')));
-  const store = openStore(
-    readConfig(env, ['rabbitmqUrl', 'elasticsearchUrls', 'authIssuer']),
-    createLogger('test', 'silent'),
-  );
-  const create = async (plan: string) =>
-    readRevision(
-      await commit(
-        store,
-        request(plan, { operation: 'create', idempotency: { key: plan, fingerprint: '', owner: 'o' } }),
-        5_000,
-      ),
-    );
-  try {
-    await until('both replicas are in sync', 60_000, async () => {
-      const durability = await checkDurability(store);
-      return durability.replicas?.required === 2 && listMissingReplicas(durability).length === 0;
-    });
-    expect(listWarnings(await checkDurability(store))).toEqual([]);
-    let revision = '';
-    await until('a write is confirmed', 60_000, async () => {
-      revision = await create('before');
-      return true;
-    });
-    primary.kill('SIGKILL');
-    await until('writes are confirmed again', 60_000, async () => (await create('after')) > revision);
-    // It was repeated, not written again.
-    expect(await create('before')).toBe(revision);
-  } finally {
-    closeStore(store);
+const cli = (machine: string, ...words: string[]) =>
+  $`redis-cli -h ${machine} ${words}`.env({ ...process.env, REDISCLI_AUTH: 'PASSWORD' }).text();
+
+test("doctor's commands cure a full Redis, also after a failover and a restart", async () => {
+  // Less than an empty Redis uses.
+  for (const machine of machines) {
+    await cli(machine, 'CONFIG', 'SET', 'maxmemory', '100kb');
+    await cli(machine, 'CONFIG', 'REWRITE');
   }
-}, 150_000);
+  await expect(create('refused')).rejects.toMatchObject({ code: 'unavailable' });
+  const findings = await checkRedis(store, `redis://:PASSWORD@${store.redis.stream.remoteAddress}`);
+  const { fix } = findings.find(({ problem }) => problem?.includes('of maxmemory'));
+  const commands = fix.slice(fix.indexOf('redis-cli')).replaceAll('SIZE', '1gb').replaceAll('--askpass', '');
+  await $`sh -c ${commands}`.env({ ...process.env, REDISCLI_AUTH: 'PASSWORD' }).quiet();
+  await createOnceConfirmed('cured');
+  const readLimits = () => Promise.all(machines.map((machine) => cli(machine, 'CONFIG', 'GET', 'maxmemory')));
+  const raised = machines.map(() => `maxmemory\n${2 ** 30}\n`);
+  expect(await readLimits()).toEqual(raised);
+  await failOver('still-cured');
+  expect(await readLimits()).toEqual(raised);
+});
+
+test("the manual's steps change the password in files that Redis has rewritten", async () => {
+  const revision = await createOnceConfirmed('old-password');
+  const change = String.raw`/^user default /d; s/^(requirepass|masterauth|sentinel sentinel-pass|sentinel auth-pass planbase) .*/\1 NEW/`;
+  for (const file of [...sentinels, ...servers]) await stop(file);
+  await $`sed -i -E ${change} ${sentinels} ${servers}`;
+  for (const file of [...servers, ...sentinels]) start(file);
+  closeStore(store);
+  store = open('NEW');
+  await untilWhole();
+  expect(await createOnceConfirmed('old-password')).toBe(revision);
+  await failOver('new-password');
+
+  const nowhere = `127.0.0.1:${freePort()}`;
+  const others = {
+    RABBITMQ_URL: `amqp://${nowhere}`,
+    ELASTICSEARCH_URLS: `http://${nowhere}`,
+    AUTH_ISSUER: `http://${nowhere}`,
+  };
+  for (const name of ['REDIS_URL', 'REDIS_SENTINELS']) {
+    const env = { ...others, ...toEnv('NEW'), [name]: toEnv('PASSWORD')[name] };
+    const { lines } = await runCommand(['doctor', '--json'], env);
+    expect(JSON.parse(lines[0])).toMatchObject({
+      problem: expect.stringContaining('refuses the user or password'),
+      fix: expect.stringContaining(name),
+    });
+  }
+});

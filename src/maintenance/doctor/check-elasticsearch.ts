@@ -5,7 +5,7 @@ import { outdatedPlans } from '../../es/indexed-fields.ts';
 import { listAliased, listIndices } from '../../es/indices.ts';
 import { Mappings } from '../../es/mappings.ts';
 import { listMissingPrivileges } from '../../es/privileges.ts';
-import { type Finding, isAtLeast, type Note } from './finding.ts';
+import { type Finding, isAtLeast, type Note, toCaOption } from './finding.ts';
 
 const part = 'elasticsearch';
 const minVersion = [7, 17] as const;
@@ -18,13 +18,15 @@ type Put = (path: string, body: object) => string;
  *
  * @param url one of its nodes
  * @param hasApiKey whether `search` authenticates with an API key
+ * @param caFile the file with private CAs, for the printed commands
  */
 export async function checkElasticsearch(
   search: Search,
   url: string,
   hasApiKey: boolean,
+  caFile?: string,
 ): Promise<(Finding | Note)[]> {
-  const { origin, username } = new URL(url);
+  const { origin, protocol, username } = new URL(url);
   const isSecured = hasApiKey || username !== '';
   // Check privileges first, because the other checks would mistake a forbidden index for a missing one.
   const missing = isSecured ? await listMissingPrivileges(search) : [];
@@ -48,8 +50,13 @@ export async function checkElasticsearch(
     }),
   ]);
   // The command uses the superuser `elastic`, because Planbase's own user may not change the cluster's settings.
+  const curl = [
+    'curl -X PUT',
+    ...(isSecured ? ['-u elastic'] : []),
+    ...(protocol === 'https:' ? toCaOption(caFile) : []),
+  ].join(' ');
   const put: Put = (path, body) =>
-    `curl -X PUT ${isSecured ? '-u elastic ' : ''}${origin}/${path} -H 'content-type: application/json' -d '${JSON.stringify(body)}'`;
+    `${curl} ${origin}/${path} -H 'content-type: application/json' -d '${JSON.stringify(body)}'`;
   const found = await Promise.all([
     findKnownFaults(version.number),
     ...live.map((index) => checkMapping(search, index)),
@@ -186,7 +193,10 @@ async function checkDisks(search: Search, settings: Settings): Promise<Finding[]
     const [low, flood] = [minFree('low'), minFree('flood_stage')];
     if (total === 0 || free >= low) return [];
     const problem = `The disk on ${name} has ${toGb(free)} left. Below ${toGb(low)} it gets no more shards, and below ${toGb(flood)} its indices become read-only.`;
-    return [{ part, problem, fix: 'Free up disk space, or add a node.' }];
+    const fix =
+      'Enlarge the disk, or free up space on it. More nodes do not spread the history, which has one shard: ' +
+      'see docs/operate/troubleshoot.md#elasticsearchs-disk-is-full';
+    return [{ part, problem, fix }];
   });
 }
 

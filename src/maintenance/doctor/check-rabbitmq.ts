@@ -3,7 +3,7 @@ import type { Config } from '../../config.ts';
 import { AdminChannel } from '../../consumers/queues/admin-channel.ts';
 import { declarations, workQueues } from '../../consumers/queues/topology.ts';
 import { Names } from '../../names.ts';
-import { type Finding, isAtLeast } from './finding.ts';
+import { type Finding, isAtLeast, type Note } from './finding.ts';
 
 const part = 'rabbitmq';
 /** The first RabbitMQ version whose quorum queues support at-least-once dead-lettering. */
@@ -50,32 +50,51 @@ interface Queue {
   readonly messages_dlx?: number;
 }
 
+type QueueSettings = Pick<Config, 'namePrefix' | 'retryDelaysMs'> & Partial<Pick<Config, 'rabbitmqUrl'>>;
+
 /**
  * Checks nodes and queues, which AMQP does not show, with the management API. Takes 30 seconds if a queue has stalled.
  * Without `rabbitmqUrl`, it checks the queues of all virtual hosts.
  */
 export async function checkQueues(
   managementUrl: string,
-  config: Pick<Config, 'namePrefix' | 'retryDelaysMs'> & Partial<Pick<Config, 'rabbitmqUrl'>>,
+  config: QueueSettings,
   sleep: (ms: number) => Promise<void> = Bun.sleep,
 ): Promise<Finding[]> {
-  const { namePrefix, retryDelaysMs, rabbitmqUrl } = config;
-  const names = new Names(namePrefix);
-  const own = new Set(declarations(names, retryDelaysMs).map(({ wireName }) => wireName));
-  const isOwn = ({ name, vhost }: Queue) =>
-    own.has(name) && (rabbitmqUrl === undefined || vhost === toVhost(rabbitmqUrl));
-  // The casts follow the management API's documentation.
+  const names = new Names(config.namePrefix);
+  // The cast follows the management API's documentation.
   const nodes = (await get(managementUrl, 'nodes')) as readonly Node[];
-  const readQueues = async () => ((await get(managementUrl, 'queues')) as readonly Queue[]).filter(isOwn);
-  const queues = await readQueues();
+  const queues = await readQueues(managementUrl, config);
   // A healthy queue looks stalled for a moment, while it starts or a retry passes through it.
   let stalled = listSuspects(queues, names);
   for (let reading = 0; reading < confirmations && stalled.length > 0; reading++) {
     await sleep(statisticsEveryMs);
-    const suspects = listSuspects(await readQueues(), names);
+    const suspects = listSuspects(await readQueues(managementUrl, config), names);
     stalled = suspects.filter((now) => stalled.some((before) => isStillStalled(before, now)));
   }
   return [...stalled.map(describeStall), ...checkAlarmsAndCopies(nodes, queues)];
+}
+
+/**
+ * Notes if `checkQueues` has nothing to look at. RabbitMQ does not refuse a user who lacks permissions on the virtual
+ * host, but leaves its queues out of the list.
+ */
+export async function checkQueuesAreListed(managementUrl: string, config: QueueSettings): Promise<Note[]> {
+  if ((await readQueues(managementUrl, config)).length > 0) return [];
+  const note =
+    "Its queues were not checked, because the management API lists none of Planbase's. If Planbase has been started, " +
+    'check that this is the RabbitMQ in RABBITMQ_URL, and that the user has permissions on its virtual host.';
+  return [{ part, note }];
+}
+
+/** Returns the queues of this installation that the user may see. */
+async function readQueues(managementUrl: string, config: QueueSettings): Promise<Queue[]> {
+  const { namePrefix, retryDelaysMs, rabbitmqUrl } = config;
+  const own = new Set(declarations(new Names(namePrefix), retryDelaysMs).map(({ wireName }) => wireName));
+  // The cast follows the management API's documentation.
+  return ((await get(managementUrl, 'queues')) as readonly Queue[]).filter(
+    ({ name, vhost }) => own.has(name) && (rabbitmqUrl === undefined || vhost === toVhost(rabbitmqUrl)),
+  );
 }
 
 /** Reads the virtual host as amqplib does. */
@@ -150,6 +169,10 @@ function checkAlarmsAndCopies(nodes: readonly Node[], queues: readonly Queue[]):
 async function get(managementUrl: string, what: string): Promise<unknown> {
   const url = new URL(`/api/${what}`, managementUrl);
   const response = await fetch(url, { signal: AbortSignal.timeout(answerMs) });
-  if (!response.ok) throw new Error(`the management API returned ${response.status}`);
-  return response.json();
+  if (response.ok) return response.json();
+  // RabbitMQ answers 401 both to a wrong password and to a user without the tag. Only its reason tells them apart.
+  const body = (await response.json().catch(() => undefined)) as { readonly reason?: unknown } | undefined;
+  const reason = typeof body?.reason === 'string' ? ` ${JSON.stringify(body.reason)}` : '';
+  const need = response.status === 401 ? '. It needs the password of a user with the tag monitoring' : '';
+  throw new Error(`the management API returned ${response.status}${reason}${need}`);
 }

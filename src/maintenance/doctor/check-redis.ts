@@ -11,7 +11,7 @@ import {
 } from '../../store/durability.ts';
 import { memoryWarnings, readMemory } from '../../store/memory.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
-import { type Finding, isAtLeast, type Note } from './finding.ts';
+import { type Finding, isAtLeast, type Note, toCaOption } from './finding.ts';
 
 const minVersion = [7, 0] as const;
 /** Fixes for warnings that `CONFIG SET` cannot resolve. */
@@ -20,16 +20,32 @@ const otherFixes = new Map([
   [ignoredReplicas, 'Remove REDIS_REPLICAS from the environment of all processes, then restart them.'],
 ]);
 
-/** Checks Redis, its clock, and the settings that the processes have stored there. */
-export async function checkRedis(store: Store, url: string): Promise<(Finding | Note)[]> {
-  const cli = toCli(url);
+/** Compose and Kubernetes can set the limit again at each start, so `CONFIG SET` would not last there. */
+const memoryAdvice = `Plans that were written in the last hour (STREAM_KEEP_MS) keep their memory that long, even if you delete them.
+With Compose, raise REDIS_MEMORY. For that and for Kubernetes, see docs/operate/maintain.md#give-redis-more-memory
+Otherwise, if every server's machine has room, run this with a whole number as SIZE, such as 6gb or 1500mb:`;
+
+/**
+ * Checks Redis, its clock, and the settings that the processes have stored there.
+ *
+ * @param url the primary's
+ * @param caFile the file with private CAs, for the printed commands
+ */
+export async function checkRedis(store: Store, url: string, caFile?: string): Promise<(Finding | Note)[]> {
+  const primary = new URL(url);
+  const cli = toCli(primary, primary, caFile);
   const durability = await checkDurability(store);
+  // Settings are not replicated, so a change to the primary alone would end with the next failover.
+  const replicas = await listReplicas(store);
+  const clis = [...replicas.map((replica) => toCli(primary, replica, caFile)), cli];
+  const hasReplicas = replicas.length > 0 || (durability.replicas?.known ?? 0) > 0;
+  const reminder = `and correct files that redis.conf includes${hasReplicas ? ', and repeat this on any replica that is down' : ''}`;
   // `CONFIG REWRITE` omits a default value, unless redis.conf already has a line for the setting. So the fix runs it
   // first to create that line. Otherwise, the next restart would take the old value from an included file again.
   const setting = (text: string) =>
     durability.service !== undefined
       ? `In the ${durability.service} parameter group: ${text}`
-      : `${cli} CONFIG REWRITE; ${cli} CONFIG SET ${text} && ${cli} CONFIG REWRITE    # and correct files that redis.conf includes`;
+      : `${clis.map((each) => `${each} CONFIG REWRITE; ${each} CONFIG SET ${text} && ${each} CONFIG REWRITE`).join('\n')}    # ${reminder}`;
   const findings: (Finding | Note)[] = [];
   const add = (problem: string, fix: string) => findings.push({ part: 'redis', problem, fix });
 
@@ -45,8 +61,11 @@ export async function checkRedis(store: Store, url: string): Promise<(Finding | 
   const note = describeReliance(durability);
   if (note !== undefined) findings.push({ part: 'redis', note });
   for (const problem of listMissingReplicas(durability)) add(problem, `${cli} INFO replication`);
-  for (const problem of memoryWarnings(await readMemory(store)))
-    add(problem, `If its machine has room: ${setting('maxmemory SIZE')}`);
+  const moreMemory =
+    durability.service === undefined
+      ? `${memoryAdvice}\n${setting('maxmemory SIZE')}`
+      : `In ${durability.service}, choose a larger node type, which determines maxmemory.`;
+  for (const problem of memoryWarnings(await readMemory(store))) add(problem, moreMemory);
   if (await writesSnapshots(store)) {
     const problem =
       'Redis also writes snapshots, and rejects all writes while one fails. The append-only file makes them unnecessary.';
@@ -65,14 +84,25 @@ async function readInfo({ redis }: Store, section: string, name: string): Promis
   return line?.slice(name.length + 1) ?? '0';
 }
 
-/** Returns the redis-cli command line for this Redis. It prompts for the password instead of containing it. */
-function toCli(url: string): string {
-  const { protocol, hostname, port, username, password } = new URL(url);
+type Server = Pick<URL, 'hostname' | 'port'>;
+
+/** Returns the replicas that are connected to the primary. */
+async function listReplicas({ redis }: Store): Promise<Server[]> {
+  const found = (await redis.info('replication')).matchAll(/^slave\d+:ip=([\w.:-]+),port=(\d+)/gm);
+  return [...found].map(([, hostname = '', port = '']) => ({ hostname, port }));
+}
+
+/** Returns the redis-cli command line for one server. It prompts for the password instead of containing it. */
+function toCli(
+  { protocol, username, password }: URL,
+  { hostname, port }: Server,
+  caFile: string | undefined,
+): string {
   return [
     'redis-cli',
     ...(['127.0.0.1', 'localhost'].includes(hostname) ? [] : ['-h', hostname]),
     ...(port === '' || port === '6379' ? [] : ['-p', port]),
-    ...(protocol === 'rediss:' ? ['--tls'] : []),
+    ...(protocol === 'rediss:' ? ['--tls', ...toCaOption(caFile)] : []),
     ...(username === '' ? [] : ['--user', username]),
     ...(password === '' ? [] : ['--askpass']),
   ].join(' ');

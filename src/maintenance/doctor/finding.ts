@@ -3,7 +3,7 @@ export interface Finding {
   readonly part: 'redis' | 'rabbitmq' | 'elasticsearch' | 'issuer' | 'planbase';
   /** What is wrong, and what it risks. */
   readonly problem: string;
-  /** The command that fixes it, or the line of a configuration. */
+  /** The command that fixes it, or the line of a configuration. Commands for several servers have a line each. */
   readonly fix: string;
 }
 
@@ -16,4 +16,10 @@ export interface Note extends Pick<Finding, 'part'> {
 export function isAtLeast(version: string, [major, minor]: readonly [number, number]): boolean {
   const [ownMajor = 0, ownMinor = 0] = version.split('.').map(Number);
   return ownMajor > major || (ownMajor === major && ownMinor >= minor);
+}
+
+/** Returns the option with which curl and redis-cli trust the CAs in a file, quoted for a shell if it needs that. */
+export function toCaOption(caFile: string | undefined): string[] {
+  if (caFile === undefined) return [];
+  return ['--cacert', /^[\w/.-]+$/.test(caFile) ? caFile : `'${caFile.replaceAll("'", `'\\''`)}'`];
 }

@@ -17,6 +17,12 @@ redis: Redis is too old.
 Findings: 1.`);
 });
 
+test('every line of a fix is indented', () => {
+  expect(toReport([{ ...finding, fix: 'one\ntwo' }])).toContain(
+    'redis: Redis is too old.\n    one\n    two\n',
+  );
+});
+
 test('a report has no heading without a paragraph below it', () => {
   expect(toReport([])).toEqual(['Nothing needs action.']);
   expect(toReport([note])).not.toContain('Needs action');

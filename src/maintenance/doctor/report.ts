@@ -7,7 +7,7 @@ export function toReport(results: readonly (Finding | Note)[]): string[] {
   const notes = results.filter((result) => 'note' in result).map(({ part, note }) => `${part}: ${note}\n`);
   const findings = results
     .filter((result) => 'fix' in result)
-    .map(({ part, problem, fix }) => `${part}: ${problem}\n    ${fix}\n`);
+    .map(({ part, problem, fix }) => `${part}: ${problem}\n${fix.replace(/^/gm, '    ')}\n`);
   return [
     ...withHeading('For your information', notes),
     ...withHeading('Needs action', findings),
