@@ -119,7 +119,7 @@ export const indexSettings = {
     'INDEX_SHARDS',
     integer(1, 1_024),
     1,
-    'Shards per search index; run `rebuild` to apply a change. One uses the least CPU, and more help only very large indices',
+    'Shards per search index; to apply a change, restart the search consumers, and run `rebuild`. One uses the least CPU, and more help only very large indices',
   ),
   dropReplicasAt: setting(
     'DROP_REPLICAS_AT',

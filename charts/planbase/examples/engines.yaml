@@ -32,6 +32,7 @@ spec:
 ---
 apiVersion: v1
 kind: ConfigMap
+# Redis reads this only when it starts. See docs/operate/kubernetes.md#later-changes before you raise maxmemory.
 metadata: { name: store-settings }
 data:
   redis-additional.conf: |
