@@ -8,7 +8,7 @@ import type { Cache } from './cache/cache.ts';
 import { type ClockState, measureClock } from './clock.ts';
 import { type Info, PrimaryConnector } from './cluster/primary-connector.ts';
 import { countReplicas } from './cluster/shard.ts';
-import { RefusedError, wasRedirected } from './errors.ts';
+import { RefusedError, replyError, wasRedirected } from './errors.ts';
 import { UnreadableEntries } from './feed/unreadable.ts';
 import { GroupCommit } from './group-commit.ts';
 import { toService } from './managed-service.ts';
@@ -150,6 +150,8 @@ function connect(
 function reportErrors(redis: Redis, logger: Logger): void {
   redis.on('ready', () => refusals.delete(redis));
   redis.on('error', (error: Error) => {
+    const warning = describeRefusedDatabase(error);
+    if (warning !== undefined) return logger.warn({ warning }, 'redis refused the database');
     const refused =
       error instanceof RefusedError ? error.message : describeRefusedCertificate(error, 'Redis', 'REDIS_URL');
     if (refused === undefined) refusals.delete(redis);
@@ -159,6 +161,21 @@ function reportErrors(redis: Redis, logger: Logger): void {
       'redis connection failed',
     );
   });
+}
+
+/**
+ * Returns what has happened and what to do, if an error of a connection means that Redis has refused the database in
+ * its URL. ioredis then goes on with database 0 (6.2.0). Planbase does too, because existing stores are there.
+ */
+export function describeRefusedDatabase(error: Error & { command?: { name: string } }): string | undefined {
+  // Other replies, such as BUSY, say nothing about the database.
+  const isRefusal = error.name === replyError && /^(ERR|NOPERM) /.test(error.message);
+  if (!isRefusal || error.command?.name !== 'select') return undefined;
+  return (
+    `Redis has refused the database in REDIS_URL (${error.message}), so Planbase uses database 0. ` +
+    "Change the database in REDIS_URL to /0. Don't make Redis accept the other one, as by raising its setting " +
+    '"databases", because Planbase would then switch to an empty store.'
+  );
 }
 
 const toAddress = (address: string | RedisAddress): RedisAddress =>

@@ -68,6 +68,12 @@ test('the commands of findings about Redis fix it, also for its next start', asy
   expect((await findAll()).filter(({ part }) => part === 'redis')).toEqual([]);
 });
 
+test('notes a database that Redis refuses, without a finding', async () => {
+  const { findings, notes } = await run([], { REDIS_URL: `${env.REDIS_URL}/16` });
+  expect(notes).toContainEqual(expect.stringContaining('so Planbase uses database 0'));
+  expect(JSON.stringify(findings)).not.toContain('database');
+});
+
 test('finds an index that a full disk has made read-only, and opens it again despite a private CA', async () => {
   const ca = makeRenewableCa('own');
   const caFile = join(folder, "the cluster's CA.crt");

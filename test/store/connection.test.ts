@@ -1,4 +1,5 @@
 import { afterAll, expect, test } from 'bun:test';
+import { pino } from 'pino';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
 import { readPlan } from '../../src/store/reads.ts';
@@ -60,4 +61,23 @@ test('Redis rejects a write after its deadline, which is sent again if the clock
   await own.create('p');
   // Only the rejection makes the process measure the clock again.
   expect(Math.abs(own.store.clockOffsetMs)).toBeLessThan(60_000);
+});
+
+test.each([
+  ['does not exist', '', 16, 0, 'DB index is out of range'],
+  ['the user may not select', 'confined:secret@', 1, 0, 'NOPERM'],
+  ['exists', '', 1, 1, undefined],
+])('logs which database is used if the one in the URL %s', async (_title, user, named, used, reason) => {
+  await own.store.redis.acl('SETUSER', 'confined', 'on', '>secret', '~*', '+@all', '-select');
+  const lines = [];
+  const logger = pino({}, { write: (line) => lines.push(JSON.parse(line)) });
+  const other = openStore(`${own.redis.url.replace('//', `//${user}`)}/${named}`, logger);
+  try {
+    await untilReady(other.redis, 60_000);
+    expect(await other.redis.client('INFO')).toContain(` db=${used} `);
+    const warning = expect.stringMatching(`REDIS_URL .*${reason}.* uses database 0.* to /0.* empty store`);
+    expect(lines).toMatchObject(reason ? [{ msg: 'redis refused the database', warning }] : []);
+  } finally {
+    closeStore(other);
+  }
 });
