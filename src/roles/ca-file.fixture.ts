@@ -3,10 +3,13 @@
  * its arguments. A process has only one set of trusted CAs, so the tests cannot do this in their own.
  */
 import { once } from 'node:events';
-import { connect } from 'node:tls';
+import { connect, getCACertificates } from 'node:tls';
 import { pino } from 'pino';
 import { trackCaFile } from './ca-file.ts';
 
+// The lists wrap their lines differently.
+const list = (kind: 'bundled' | 'default') => getCACertificates(kind).map((pem) => pem.replace(/\s/g, ''));
+const [publicCa = ''] = list('bundled');
 const logged: string[] = [];
 const logger = pino({}, { write: (line) => logged.push(JSON.parse(line).msg) });
 const check = trackCaFile(process.env['NODE_EXTRA_CA_CERTS'] ?? '', logger);
@@ -22,5 +25,6 @@ async function tryBothClients(port: string): Promise<boolean[]> {
 for await (const _line of console) {
   check();
   const trusted = await Promise.all(process.argv.slice(2).map(tryBothClients));
-  console.log(JSON.stringify({ logged: logged.splice(0), trusted }));
+  const hasPublicCa = list('default').includes(publicCa);
+  console.log(JSON.stringify({ logged: logged.splice(0), trusted, hasPublicCa }));
 }

@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
+import { getCACertificates } from 'node:tls';
 import { atEnd, makeFolder } from '../../test/support/at-end.ts';
 import { makeRenewableCa } from '../../test/support/renewable-ca.ts';
 
@@ -30,7 +31,8 @@ async function start(first: string | undefined) {
   return async (text: string | undefined) => {
     write(text);
     child.stdin.write('\n');
-    const { logged, trusted } = JSON.parse((await lines.next()).value);
+    const { logged, trusted, hasPublicCa } = JSON.parse((await lines.next()).value);
+    expect(hasPublicCa).toBe(true);
     for (const [byFetch, byTls] of trusted) expect(byFetch).toBe(byTls);
     return { logged, trusted: Object.keys(cas).filter((_name, at) => trusted[at][0]) };
   };
@@ -38,9 +40,10 @@ async function start(first: string | undefined) {
 
 const reloaded = ['CA file reloaded'];
 
-test("trusts the file's new CAs in place of its former ones, and keeps the system's", async () => {
-  const change = await start(own.pem);
-  expect(await change(own.pem)).toEqual({ logged: [], trusted: ['own', 'system'] });
+test("trusts the file's new CAs in place of its former ones, and keeps the public and the system's", async () => {
+  const first = `${own.pem}${getCACertificates('bundled')[0]}\n`;
+  const change = await start(first);
+  expect(await change(first)).toEqual({ logged: [], trusted: ['own', 'system'] });
   expect(await change(next.pem)).toEqual({ logged: reloaded, trusted: ['next', 'system'] });
   expect(await change(next.pem + own.pem)).toEqual({ logged: reloaded, trusted: ['own', 'next', 'system'] });
   expect(await change(own.pem)).toEqual({ logged: reloaded, trusted: ['own', 'system'] });
