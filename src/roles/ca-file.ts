@@ -52,9 +52,9 @@ function parseCertificates(text: string): string[] {
 }
 
 /**
- * Returns the CAs that the process would trust without the file. The file's former CAs must go, because a renewed CA
- * can have the name and the key of the expired one, which would then be found first. A public CA that was also in the
- * file stays. `tls.rootCertificates` would not do, because it lacks the system's CAs.
+ * Returns the CAs that the process would trust without the file, so that a CA that is removed from it is no longer
+ * trusted. A public CA that was also in the file stays. `tls.rootCertificates` would not do, because it lacks the
+ * system's CAs.
  */
 function listDefaultsWithout(extra: readonly string[]): string[] {
   const withoutSpaces = (pem: string) => pem.replace(/\s/g, '');
