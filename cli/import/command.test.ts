@@ -391,6 +391,29 @@ test('a table does not replace what somebody else has corrected, except with --o
   expect(copays()).toEqual(['Scan 90', 'Scan review 35']);
 });
 
+const ownSheet = (...rows: string[]) => ['Plan Code,Year,Plan Type,Deductible,ER', ...rows].join('\n');
+
+test('an unreadable price is kept with status 1, and the plans that are held up are counted', async () => {
+  const keys = ['A', 'B', 'C'];
+  const first = await run(ownSheet(...keys.map((key) => `${key},2027,PPO,500,$90`)), '--accept-columns');
+  expect(first).toMatchObject({ code: 0, output: expect.not.stringContaining('held up') });
+  const next = ownSheet(
+    'A,2027,PPO,750,$95 or more',
+    'B,2027,PPO,varies,$95',
+    'C,2027,PPO,750,$95',
+    'D,2027,,5,$9',
+  );
+  const { code, output } = await run(next, '--accept-columns', '--replace');
+  expect(code).toBe(1);
+  expect(output).toContain('(plan A). The stored value is kept.');
+  expect(output).toContain('2 plans are held up.');
+  expect(bodies().map(({ planCostShares: { deductible, copay } }) => ({ deductible, copay }))).toEqual([
+    { deductible: 750, copay: 90 },
+    { deductible: 500, copay: 90 },
+    { deductible: 750, copay: 95 },
+  ]);
+});
+
 test('importing an edited export changes only the edited values, and keeps later changes to the others', async () => {
   await run(prices('$30', '$90'));
   const [{ revision } = { revision: 0 }] = stored();

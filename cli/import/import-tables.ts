@@ -83,6 +83,7 @@ export async function importTables(
       ]);
       const table = { conversion, reason: files.reason, benchmarks: writer, total: () => total };
       code = await send(toCommit, table, paths, options, bar, checks);
+      if (!signal.aborted) report.countHeld();
     }
   } finally {
     report.end();

@@ -1,7 +1,9 @@
-import { type Decision, isWritten, type Note } from '../../insurance/plan-files/decision.ts';
+import { type Decision, isHeldUp, isWritten, type Note } from '../../insurance/plan-files/decision.ts';
 import type { Step } from '../../insurance/plan-files/steps.ts';
+import { toPlanId } from '../../insurance/plan-files/whole-plan.ts';
 import { writeLine } from '../../insurance/rules/document/describe.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { count } from '../../src/lib/count.ts';
 import { countRemovedCustom } from '../../src/plan/custom.ts';
 import type { ImportOptions } from './options.ts';
 import { describeRemovedCustom } from './removed-custom.ts';
@@ -35,6 +37,9 @@ export class Report {
   readonly #options: ReportOptions;
   /** The messages printed so far, to avoid duplicates: with --strict, the files are read twice. */
   readonly #said = new Set<string>();
+  /** The plans with a variant that is held up, and those with one that is written, by `toPlanId`. */
+  readonly #held = new Set<string>();
+  readonly #written = new Set<string>();
   #hasGaps = false;
 
   /**
@@ -73,6 +78,12 @@ export class Report {
     }
   }
 
+  /** Says how many plans are held up. They are never sent, so the counts of the API's answers omit them. */
+  countHeld(): void {
+    const { length } = [...this.#held].filter((id) => !this.#written.has(id));
+    if (length > 0) this.#say(`${count(length, 'plan is', 'plans are')} held up.`);
+  }
+
   end(): void {
     for (const text of this.#cells.describe()) this.#bar.say(text);
   }
@@ -88,6 +99,8 @@ export class Report {
     if (removedCustom > 0) this.#say(describeRemovedCustom(label, removedCustom));
     if (reverted !== undefined) this.#warnOfReverts(label, reverted.map(writeLine));
     for (const cell of cells) this.#cells.add(cell);
+    if (isWritten(decision)) this.#written.add(toPlanId(decision));
+    else if (isHeldUp(decision)) this.#held.add(toPlanId(decision));
     if (notes.length > 0) this.#hasGaps = true;
     if (this.#printsPlanNotes) for (const note of notes) this.#say(`${label}: ${describeNote(note)}.`);
   }

@@ -83,6 +83,10 @@ export interface Decision {
 export const isWritten = ({ kind }: Decision): boolean =>
   kind === 'new' || kind === 'changed' || kind === 'deleted';
 
+/** Whether something prevents a change. A plan counts as held up only if none of its variants is written. */
+export const isHeldUp = ({ kind, contested }: Decision): boolean =>
+  kind === 'kept' || kind === 'invalid' || contested !== undefined;
+
 /** A difference between the file and what gets stored. */
 export interface Note {
   readonly text: string;

@@ -46,8 +46,10 @@ export interface UnreadableCell extends Place {
   readonly plan?: string;
   /** What is wrong with the cell. Default: the value is not in a recognized format. */
   readonly problem?: string;
-  /** Whether the cell does not block its plan, because another cell has the value, or the stored plan has none. */
+  /** Whether the cell does not block its plan, for example because another cell has the value. */
   readonly isIgnored?: true;
+  /** Whether the cell is ignored although the stored plan has a value for it, which stays. */
+  readonly isKept?: true;
   /** Whether the value is readable, and would be used if somebody confirmed it. */
   readonly isImplausible?: true;
 }

@@ -4,11 +4,12 @@ import { explainSeparator, nameTable, type UnreadableCell } from './row.ts';
 
 /** Says where a cell is, what is wrong with it, and what to do. */
 export function describe(cell: UnreadableCell): string {
-  const { row, column, value, plan, problem } = cell;
+  const { row, column, value, plan, problem, isKept } = cell;
   const place = row === 0 ? `${cell.file}, ${column}` : `${nameTable(cell)} row ${row}, ${column}`;
   const what = value === '' ? '' : `"${value.slice(0, 80)}" `;
   const whose = plan === undefined || column === 'plan' ? '' : ` (plan ${plan})`;
-  return `${place}: ${what}${problem ?? explain(value)}${whose}.`;
+  const kept = isKept ? ' The stored value is kept.' : '';
+  return `${place}: ${what}${problem ?? explain(value)}${whose}.${kept}`;
 }
 
 function explain(value: string): string {

@@ -5,6 +5,7 @@ import { parseObjectId } from '../../../src/plan/id.ts';
 import { hasUnknownCopay } from '../../../src/plan/own-copay.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { american } from '../../sheets/notation.ts';
+import type { UnreadableCell } from '../../sheets/row.ts';
 import type { StatedValues } from '../stated-plan.ts';
 import { isEmpty } from './cells.ts';
 import { type Column, setProperty } from './column.ts';
@@ -14,7 +15,9 @@ import type { CorrectedSheet } from './corrected-sheet.ts';
 import { maxCustomFields } from './custom-cells.ts';
 import { findKeyColumn, type RowKey } from './identify-row.ts';
 import { isPriced } from './prices.ts';
+import { quote } from './proposals/phrasing.ts';
 import type { SheetRow } from './sheet.ts';
+import { findOrigin } from './slipped-cells.ts';
 
 export interface CatalogRow {
   readonly sheet: CorrectedSheet;
@@ -24,6 +27,9 @@ export interface CatalogRow {
 
 /** Error messages for a row's cells, by column. Undefined means that the cell is not in a recognized format. */
 type Faults = Map<string, string | undefined>;
+
+/** The columns whose faults do not hold up their row, each with what is reported about that. */
+type Tolerated = Map<string, Pick<UnreadableCell, 'isIgnored' | 'isKept'>>;
 
 interface Edit {
   readonly name: string;
@@ -52,19 +58,48 @@ export function editPlan(given: CatalogRow, stored: Plan, removesMissing: boolea
     draft,
     edits.filter((edit) => !kept.includes(edit)),
   );
-  // A company's sheet has the same unreadable cell every month. Such a cell does not block the update if the plan has
-  // no value in that column, since no stored value can then become outdated.
-  const harmless = edits
-    .filter(({ name, column }) => sheet.isCompanySheet && faults.has(name) && !hasValue(column, stored))
-    .map(({ name }) => name);
+  const tolerated = sheet.isCompanySheet ? tolerateFaults(given, stored, edits, faults) : undefined;
   draft.planCostShares.copay ??= findHighestCopay(draft);
   if (draft.planYear !== stored.planYear) checkYear(draft, faults);
   checkCustomFields(draft, faults);
-  return { ...toValues(given, draft, faults, harmless), missing };
+  return { ...toValues(given, draft, faults, tolerated), missing };
+}
+
+/**
+ * Returns the faulty columns that do not hold up their row. A company's sheet has the same unreadable cell every month,
+ * which must not block the plan's other changes for good. But a row that has slipped by a column has unreadable cells,
+ * too, and its readable ones are wrong. So the row is still held up by a plan-wide amount that has a stored value, and
+ * by any sign of a slip, which is added to `faults`.
+ */
+function tolerateFaults(given: CatalogRow, stored: Plan, edits: readonly Edit[], faults: Faults): Tolerated {
+  const tolerated: Tolerated = new Map();
+  for (const edit of edits.filter(({ name }) => faults.has(name))) {
+    if (!hasValue(edit.column, stored)) tolerated.set(edit.name, { isIgnored: true });
+    else if (edit.change.kind !== 'blank' && !isPlanAmount(edit))
+      tolerated.set(edit.name, { isIgnored: true, isKept: true });
+  }
+  if (![...tolerated.values()].some(({ isKept }) => isKept)) return tolerated;
+  for (const edit of edits) {
+    const sign = findSignOfSlip(given, stored, edit);
+    if (sign === undefined) continue;
+    faults.set(edit.name, `${sign}, so the row may have slipped by a column. Correct the row`);
+    tolerated.delete(edit.name);
+  }
+  return tolerated;
 }
 
 const hasValue = (column: Column, plan: Plan): boolean =>
   column.hasValue?.(plan) ?? column.show(plan) !== undefined;
+
+/** Whether a column has an amount of the whole plan, such as a deductible or an out-of-pocket maximum. */
+const isPlanAmount = ({ name, column }: Edit): boolean =>
+  column.kind === 'amount' && !name.startsWith('service ');
+
+function findSignOfSlip(given: CatalogRow, stored: Plan, edit: Edit): string | undefined {
+  if (edit.change.kind === 'blank' && isPlanAmount(edit)) return 'is empty beside an unreadable cell';
+  const origin = edit.change.kind === 'unreadable' ? findOrigin(given, edit.name, stored) : undefined;
+  return origin && `is the stored value of ${quote(origin.column.header)}`;
+}
 
 export function createPlan(given: CatalogRow, org: string): StatedValues {
   const { sheet, row, key } = given;
@@ -182,17 +217,16 @@ function checkCustomFields({ custom = {} }: Plan, faults: Faults): boolean {
   return false;
 }
 
-/** @param harmless the columns whose errors do not block the plan */
 function toValues(
   { sheet, row, key }: CatalogRow,
   plan: Plan | undefined,
   faults: Faults,
-  harmless: readonly string[] = [],
+  tolerated?: Tolerated,
 ): StatedValues {
   const cells = [...faults].map(([name, problem]) => ({
     ...sheet.toUnreadable(row, name, problem),
     plan: key.id,
-    ...(harmless.includes(name) && { isIgnored: true as const }),
+    ...tolerated?.get(name),
   }));
   // A cell that fills several values, such as a pair, may have the same fault in each.
   const distinct = new Map(cells.map((cell) => [JSON.stringify(cell), cell]));

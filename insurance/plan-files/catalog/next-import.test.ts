@@ -33,7 +33,7 @@ const waived = '$250 waived if admitted';
 
 test.each([
   ['does not hold up a plan without that value', 'ID,Ded,ER,OON ER', waived, 750],
-  ['holds up a plan with that value', 'ID,Ded,ER,OON ER', '$200', 500],
+  ['does not hold up a plan with that value', 'ID,Ded,ER,OON ER', '$200', 750],
   [
     "holds up any plan under Planbase's own headers",
     'plan,deductible,benefit ambulance,benefit x-ray',
@@ -46,12 +46,13 @@ test.each([
   expect(plan.planCostShares.deductible).toBe(deductible);
 });
 
-test('an unreadable cell holds back a plan that has its benefit twice', async () => {
+test('an unreadable cell does not hold up a plan that has its benefit twice', async () => {
   const store = new MemoryStore();
   await store.import({ 'plans.csv': 'ID,Ded,ER\nA,500,$200\n' }, { choices });
   store.edit('A', ({ benefits }) => benefits.push({ ...benefits[0], objectId: 'second' }));
   const { kinds } = await store.import({ 'plans.csv': `ID,Ded,ER\nA,750,${waived}\nB,5,$5\n` }, { choices });
-  expect(kinds).toEqual(['kept', 'new']);
+  expect(kinds).toEqual(['changed', 'new']);
+  expect(store.plans.A.benefits).toMatchObject([{ copay: 200 }, { copay: 200 }]);
 });
 
 test("an unchanged row with an unreadable cell is no conflict in a colleague's import", async () => {

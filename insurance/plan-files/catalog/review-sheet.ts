@@ -131,7 +131,7 @@ function* warnOfUnreadable(corrected: CorrectedSheet, samples: readonly Samples[
   if (headers.length === 0) return;
   const total = samples.reduce((sum, { unreadableCells }) => sum + unreadableCells, 0);
   const ofStored = corrected.isCompanySheet
-    ? 'A stored plan that has a value for such a cell stays as it is.'
+    ? 'A stored plan keeps its value for such a cell. If that is a deductible or another amount of the whole plan, the plan stays as it is.'
     : 'A stored plan with such a cell stays as it is.';
   yield `${count(total, 'cell is', 'cells are')} unreadable, in ${listNames(headers)}. A new plan is created without such a value, or refused if it needs it. ${ofStored}`;
   if (corrected.listPrices().some(({ column }) => headers.includes(column.header)))

@@ -88,17 +88,14 @@ async function answerQuestions(csv, choices, truth) {
 
 /** Checks that the output explains each stated value that is not as a first import would store it. */
 function expectReported(stored, fresh, columns, { said, decisions }) {
-  const { kind, cells, notes, warnings = [] } = decisions.find(({ objectId }) => objectId === fresh.objectId);
-  if (kind === 'kept') {
-    expect(cells).toMatchObject([{ value: unreadable }]);
-    expect(findColumn('benefit emergency-room').show(stored)).toBeDefined();
-    return;
-  }
+  const { cells, notes, warnings = [] } = decisions.find(({ objectId }) => objectId === fresh.objectId);
   for (const { meaning } of columns.filter((column) => column.meaning !== 'plan')) {
     const name = meaning.replace(' (plan pays)', '');
     const [actual, expected] = [stored, fresh].map(findColumn(name).show);
     if (actual === expected) continue;
-    if (expected === undefined) expect(notes[0].text).toContain(name);
+    if (expected === undefined && name === 'benefit emergency-room')
+      expect(cells).toMatchObject([{ value: unreadable, isKept: true }]);
+    else if (expected === undefined) expect(notes[0].text).toContain(name);
     else {
       expect(actual).toStartWith(expected);
       const term = actual.slice(expected.length).replace(/^,? /, '');

@@ -25,6 +25,8 @@ export class UpdateWarnings {
     'kept terms': new Set(),
     'no column': new Set(),
   };
+  /** The keys of the plans that are changed although a stored value is kept for an unreadable cell. */
+  readonly #partlyChanged: string[] = [];
   readonly #series = new Map<string, Series>();
   readonly #listedIds = new Set<string>();
   /** The IDs of the new plans, keyed by `toLooseId`. */
@@ -36,8 +38,10 @@ export class UpdateWarnings {
     this.#stored = sheets.some(({ headers }) => headers.includes('objectId')) ? undefined : stored;
   }
 
-  add({ kind, objectId, plan, former, held, warnings = [] }: Decision): void {
+  add({ kind, objectId, plan, former, held, cells, warnings = [] }: Decision): void {
     for (const warning of warnings) this.#cases[warning.kind].add(warning.text);
+    if (kind === 'changed' && cells.some(({ isKept }) => isKept))
+      this.#partlyChanged.push(toShownId(objectId));
     if (this.#stored === undefined) return;
     this.#listedIds.add(objectId);
     if (kind === 'new') this.#newIds.set(toLooseId(objectId), objectId);
@@ -69,6 +73,8 @@ export class UpdateWarnings {
 
   *#describeRows(): Generator<string> {
     const { 'other plan': plans, 'kept terms': prices, 'no column': values } = this.#cases;
+    if (this.#partlyChanged.length > 0)
+      yield `${count(this.#partlyChanged.length, 'plan keeps', 'plans keep')} the stored value of an unreadable cell, while the rest of the row is applied: ${listExamples(this.#partlyChanged)}. Check that no cell of those rows has slipped into another column.`;
     if (plans.size > 0)
       yield `${count(plans.size, 'stored plan has', 'stored plans have')} another insurer and name in the sheet: ${listExamples([...plans])}. If these are different plans, add a column to the key, so that one does not replace the other.`;
     if (prices.size > 0)

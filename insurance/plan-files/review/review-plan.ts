@@ -10,7 +10,7 @@ import { listNewFindings } from '../../rules/checks/check-changes.ts';
 import type { EditFinding } from '../../rules/checks/finding.ts';
 import { omitGapsWithoutRates } from '../../rules/checks/gaps.ts';
 import { type ChangeLine, removed, writeLine } from '../../rules/document/describe.ts';
-import type { Decision, Note } from '../decision.ts';
+import { type Decision, isHeldUp, type Note } from '../decision.ts';
 import { type CurrentPlans, readVariants } from '../whole-plan.ts';
 import { describeVariant } from './describe-variant.ts';
 import type { VariantChange } from './follow.ts';
@@ -80,9 +80,6 @@ export async function reviewPlan(
   };
   return { plan, written };
 }
-
-const isHeldUp = ({ kind, contested }: Decision): boolean =>
-  kind === 'kept' || kind === 'invalid' || contested !== undefined;
 
 function remarkOnCustom({ before, after }: VariantChange): { readonly text: string }[] {
   const fields = before === undefined ? 0 : countRemovedCustom(before, after);
