@@ -16,7 +16,7 @@ export type Cell =
       readonly text: string;
       /**
        * The text without its superscript and struck-out parts, if those are the fault. `$500` with the footnote mark 1
-       * has the `text` `$5001`, which can serve as a key or a text, but not as a number.
+       * has the `text` `$5001`, which can serve as a key or a text, but not as a number or a price.
        */
       readonly unmarked?: string;
       /** Whether this number is a date with a time other than midnight, which `text` leaves out. */
@@ -123,6 +123,11 @@ export class Row {
     return textOf(this.#find(column)?.cell) === '';
   }
 
+  /** Whether a cell has a superscript or struck-out part, so that its text proves nothing about its value. */
+  isMarked(column: string): boolean {
+    return isMarked(this.#find(column)?.cell);
+  }
+
   /** Reads a cell, and reports it if it is unreadable. */
   cell<Value>(column: string, parse: Parse<Value>): Reading<Value> {
     const cell = this.#find(column)?.cell;
@@ -130,7 +135,7 @@ export class Row {
     if (text === '') return { kind: 'blank' };
     const notation = this.#notation(column);
     const value = isFault(cell) ? undefined : parse(text, notation);
-    if (value !== undefined && !(isMarked(cell) && hasNumber(value))) return { kind: 'value', value };
+    if (value !== undefined && (!isMarked(cell) || isText(value))) return { kind: 'value', value };
     if (!isFault(cell) && saysNothing(text)) return { kind: 'placeholder' };
     this.unreadable(column, explainCell(cell ?? '', parse, notation));
     return { kind: 'unreadable' };
@@ -153,7 +158,7 @@ export class Row {
     return value;
   }
 
-  /** Reads the two cells of a price. If one is unreadable, the price has only their text. */
+  /** Reads the two cells of a price. If one is unreadable, the price has only their text, unless that is marked. */
   price(columns: { readonly copay: string; readonly coinsurance: string }): Price | undefined {
     const report = (part: keyof typeof columns) => {
       const column = columns[part];
@@ -170,6 +175,7 @@ export class Row {
       return isFault(cell) || isMarked(cell);
     });
     for (const part of faults) report(part);
+    if (faults.some((part) => this.isMarked(columns[part]))) return undefined;
     return faults.length > 0 && price?.text !== undefined ? { text: price.text } : price;
   }
 
@@ -242,6 +248,12 @@ export const isFault = (cell: Cell | undefined): boolean =>
 /** A file's notation applies only to what somebody has typed as text. */
 export const findCellNotation = (cell: Cell, notation: Notation): Notation =>
   typeof cell === 'string' || isMarked(cell) ? notation : exact;
+
+/** Whether a value has no number and no yes or no. Even the price `Not covered` has one. */
+const isText = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null
+    ? Object.values(value).every(isText)
+    : typeof value !== 'number' && typeof value !== 'boolean';
 
 /** Whether a value is a number, or contains one, as a price and a limit do. */
 const hasNumber = (value: unknown): boolean =>

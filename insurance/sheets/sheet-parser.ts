@@ -12,8 +12,10 @@ export interface StoredCell {
   formula: string | undefined;
   /** The cells that an array formula fills. */
   range: string | undefined;
-  /** The cell's inline text without its superscript and struck-out parts, if it has any beside a number. */
+  /** The cell's inline text without its superscript and struck-out parts, if those are misleading. */
   unmarked?: string | undefined;
+  /** Like `unmarked`, in case the cell's font is struck out. */
+  unmarkedInStruckFont?: string | undefined;
 }
 
 export interface Range {
@@ -128,6 +130,7 @@ export class SheetParser implements XmlListener {
     this.#inline.close(name);
     if (name === 'is') {
       cell.unmarked = this.#inline.unmarked;
+      cell.unmarkedInStruckFont = this.#inline.unmarkedInStruckFont;
       cell.value = this.#inline.take();
     }
     if (name !== 'c') return;

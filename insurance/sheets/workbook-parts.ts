@@ -7,8 +7,12 @@ export interface Workbook {
   /** The visible worksheets, without chart sheets. */
   readonly sheets: readonly { readonly name: string; readonly entry: ZipEntry }[];
   readonly strings: readonly string[];
-  /** The strings that have a superscript or struck-out part beside a number, without those parts, by index. */
+  /** The strings that have a misleading superscript or struck-out part, without those parts, by index. */
   readonly unmarkedStrings?: ReadonlyMap<number, string>;
+  /** Like `unmarkedStrings`, but for the cells that have one of the `struckStyles`. */
+  readonly unmarkedInStruckFont?: ReadonlyMap<number, string>;
+  /** The cell styles whose font is struck out. */
+  readonly struckStyles?: ReadonlySet<number>;
   /** The number format of each cell style. */
   readonly formats: readonly string[];
   /** Whether days are counted from 1904. */
@@ -70,12 +74,36 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
 
   const strings: string[] = [];
   const unmarkedStrings = new Map<number, string>();
-  await read(pathOf('sharedStrings'), collectStrings(strings, unmarkedStrings), maxStringsMiB);
+  const unmarkedInStruckFont = new Map<number, string>();
+  await read(
+    pathOf('sharedStrings'),
+    collectStrings(strings, unmarkedStrings, unmarkedInStruckFont),
+    maxStringsMiB,
+  );
   const formats: string[] = [];
   await read(pathOf('styles'), collectFormats(formats));
+  const struckStyles = new Set<number>();
+  await read(pathOf('styles'), collectStruckStyles(struckStyles));
   const date1904 = settings.some((each) => isTrue(each['date1904']));
   const isCalculated = !calculation.some((each) => isTrue(each['fullCalcOnLoad']));
-  return { sheets, strings, unmarkedStrings, formats, date1904, isCalculated };
+  return {
+    sheets,
+    strings,
+    unmarkedStrings,
+    unmarkedInStruckFont,
+    struckStyles,
+    formats,
+    date1904,
+    isCalculated,
+  };
+}
+
+/** A part of a rich text that has one format. */
+interface Run {
+  text: string;
+  /** Undefined if the run has no properties, and so has the font of its cell. */
+  isStruck?: boolean;
+  isRaised?: boolean;
 }
 
 /** Joins the runs of a rich text, skipping phonetic guides. */
@@ -83,55 +111,76 @@ export class RichText {
   #text = '';
   #isInRun = false;
   #isInGuide = false;
-  #isRaised = false;
-  #isStruck = false;
-  #hasMark = false;
-  #unmarked = '';
+  #runs: Run[] = [];
+  #run: Run = { text: '' };
 
-  /**
-   * The text so far without its superscript and struck-out parts. Undefined unless it has a number, and a superscript
-   * digit or struck-out part that could be read as part of it.
-   */
+  /** The text so far without its superscript and struck-out parts. Undefined if it can be read whole. */
   get unmarked(): string | undefined {
-    return this.#hasMark && /\d/.test(this.#unmarked) ? decodeCodes(this.#unmarked) : undefined;
+    return removeMarks(this.#runs, false);
+  }
+
+  /** Like `unmarked`, but in a cell whose font is struck out. */
+  get unmarkedInStruckFont(): string | undefined {
+    return removeMarks(this.#runs, true);
   }
 
   open(name: string, attributes?: () => Attributes): void {
+    if (name === 'rPr') this.#run.isStruck = false;
     // A subscript counts like a superscript, since it is not part of a number either.
-    if (name === 'vertAlign') this.#isRaised = attributes?.()['val'] !== 'baseline';
-    if (name === 'strike') this.#isStruck = isTrue(attributes?.()['val'] ?? 'true');
+    if (name === 'vertAlign') this.#run.isRaised = attributes?.()['val'] !== 'baseline';
+    if (name === 'strike') this.#run.isStruck = isTrue(attributes?.()['val'] ?? 'true');
     if (name === 'rPh') this.#isInGuide = true;
     this.#isInRun = name === 't' && !this.#isInGuide;
   }
 
   close(name: string): void {
     if (name === 'rPh') this.#isInGuide = false;
-    if (name === 'r') this.#isRaised = this.#isStruck = false;
+    if (name === 't' || name === 'r') {
+      if (this.#run.text !== '') this.#runs.push(this.#run);
+      this.#run = { text: '' };
+    }
     this.#isInRun = false;
   }
 
   text(text: string): void {
     if (!this.#isInRun) return;
     this.#text += text;
-    if (this.#isStruck) this.#hasMark ||= text.trim() !== '';
-    else if (this.#isRaised) this.#hasMark ||= /\d/.test(text);
-    else this.#unmarked += text;
+    this.#run.text += text;
   }
 
   /** Returns the joined text, and resets the state for the next one. */
   take(): string {
     const text = decodeCodes(this.#text);
-    this.#text = this.#unmarked = '';
-    this.#hasMark = false;
+    this.#text = '';
+    this.#runs = [];
     return text;
   }
+}
+
+/**
+ * Returns a text without its superscript and struck-out parts. Returns undefined unless only a part of it is struck
+ * out, or it has a number and a superscript digit that could be read as part of it.
+ */
+function removeMarks(runs: readonly Run[], isFontStruck: boolean): string | undefined {
+  if (runs.length < 2) return undefined;
+  const isStruck = (run: Run) => run.isStruck ?? isFontStruck;
+  const visible = runs.filter(({ text }) => text.trim() !== '');
+  const isPartlyStruck = visible.some(isStruck) && !visible.every(isStruck);
+  const rest = runs.filter((run) => !run.isRaised && !(isPartlyStruck && isStruck(run)));
+  const unmarked = decodeCodes(rest.map(({ text }) => text).join(''));
+  const hasRaisedDigit = runs.some(({ text, isRaised }) => isRaised && /\d/.test(text));
+  return isPartlyStruck || (hasRaisedDigit && /\d/.test(unmarked)) ? unmarked : undefined;
 }
 
 /** Spreadsheets escape characters that XML does not allow, as in `_x000D_`. */
 export const decodeCodes = (text: string): string =>
   text.replaceAll(/_x([\da-fA-F]{4})_/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 
-function collectStrings(strings: string[], unmarkedStrings: Map<number, string>): XmlListener {
+function collectStrings(
+  strings: string[],
+  inPlainFont: Map<number, string>,
+  inStruckFont: Map<number, string>,
+): XmlListener {
   const rich = new RichText();
   return {
     open: (name, attributes) => rich.open(name, attributes),
@@ -139,8 +188,9 @@ function collectStrings(strings: string[], unmarkedStrings: Map<number, string>)
     close(name) {
       rich.close(name);
       if (name !== 'si') return;
-      const { unmarked } = rich;
-      if (unmarked !== undefined) unmarkedStrings.set(strings.length, unmarked);
+      const { unmarked, unmarkedInStruckFont } = rich;
+      if (unmarked !== undefined) inPlainFont.set(strings.length, unmarked);
+      if (unmarkedInStruckFont !== undefined) inStruckFont.set(strings.length, unmarkedInStruckFont);
       strings.push(rich.take());
     },
   };
@@ -167,6 +217,27 @@ function collectFormats(formats: string[]): XmlListener {
       const { numFmtId = '0', formatCode = 'General' } = attributes();
       if (name === 'numFmt') custom.set(numFmtId, decodeXml(formatCode));
       if (name === 'xf') formats.push(custom.get(numFmtId) ?? findBuiltInFormat(Number(numFmtId)));
+    },
+    close(name) {
+      if (name === section) section = '';
+    },
+  };
+}
+
+function collectStruckStyles(struckStyles: Set<number>): XmlListener {
+  const isFontStruck: boolean[] = [];
+  let style = 0;
+  // Conditional formats have fonts, too, and named styles have `xf` elements.
+  let section = '';
+  return {
+    open(name, attributes) {
+      if (name === 'fonts' || name === 'cellXfs') section = name;
+      if (section === 'fonts' && name === 'font') isFontStruck.push(false);
+      if (section === 'fonts' && name === 'strike')
+        isFontStruck[isFontStruck.length - 1] = isTrue(attributes()['val'] ?? 'true');
+      if (section !== 'cellXfs' || name !== 'xf') return;
+      if (isFontStruck[Number(attributes()['fontId'] ?? 0)]) struckStyles.add(style);
+      style++;
     },
     close(name) {
       if (name === section) section = '';

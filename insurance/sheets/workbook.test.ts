@@ -19,9 +19,18 @@ interface Parts {
   readonly calculation?: string;
   readonly strings?: string;
   readonly formats?: readonly string[];
+  /** The content of the style sheet, in place of that for `formats`. */
+  readonly styles?: string;
 }
 
-function pack({ sheets, settings = '', calculation = '', strings = '', formats = [] }: Parts): Uint8Array {
+function pack({
+  sheets,
+  settings = '',
+  calculation = '',
+  strings = '',
+  formats = [],
+  styles,
+}: Parts): Uint8Array {
   const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml';
   const part = (name: string, kind: string) =>
     `<Override PartName="/xl/${name}.xml" ContentType="${type}.${kind}+xml"/>`;
@@ -43,6 +52,7 @@ function pack({ sheets, settings = '', calculation = '', strings = '', formats =
       ${formats.map((code, at) => `<numFmt numFmtId="${164 + at}" formatCode="${toAttribute(code)}"/>`).join('')}</numFmts>
       <cellXfs><xf numFmtId="0"/>${formats.map((_, at) => `<xf numFmtId="${164 + at}"/>`).join('')}</cellXfs></styleSheet>`,
   };
+  if (styles !== undefined) files['xl/styles.xml'] = `<styleSheet ${main}>${styles}</styleSheet>`;
   for (const [at, [, content]] of sheets.entries())
     files[`xl/worksheets/s${at}.xml`] = `<worksheet ${main}>${content}</worksheet>`;
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, xml]) => [name, strToU8(xml)])));
@@ -298,6 +308,36 @@ test('a text with a raised digit is marked in a plan file, and is a string in an
   const marked = { kind: 'fault', text: '$5001', unmarked: '$500' };
   expect(await openTables(file)).toMatchObject([{ beginning: [['$5001', '$5001', '$5001']] }]);
   expect(await openPlanTables(file)).toMatchObject([{ beginning: [[marked, marked, '$5001']] }]);
+});
+
+const toRun = (text: string, properties?: string) =>
+  `<r>${properties === undefined ? '' : `<rPr>${properties}</rPr>`}<t xml:space="preserve">${text}</t></r>`;
+const strike = '<strike/>';
+const raise = '<vertAlign val="superscript"/>';
+/** Only the font of style 1 is struck out. The named style and the conditional format are not styles of cells. */
+const styles = `<fonts><font/><font><strike val="0"/></font><font>${strike}</font></fonts>
+  <cellStyleXfs><xf fontId="2"/></cellStyleXfs><cellXfs><xf/><xf fontId="2"/><xf fontId="1"/></cellXfs>
+  <dxfs><dxf><font>${strike}</font></dxf></dxfs>`;
+
+test.each([
+  ['a word is struck out', 0, toRun('Not ', strike) + toRun('Covered'), 'Covered'],
+  ["the first run has its cell's struck-out font", 1, toRun('$40') + toRun('60', '<b/>'), '60'],
+  ['only a footnote mark is not struck out', 0, toRun('$40', strike) + toRun('1', raise), ''],
+  ['all is struck out, and a digit is raised', 1, toRun('$40') + toRun('1', strike + raise), '$40'],
+  ["the cell's font is not struck out", 0, toRun('$40') + toRun('60', '<b/>'), undefined],
+  ["the cell's font turns the strike off", 2, toRun('$40') + toRun('60', '<b/>'), undefined],
+  ["no run has its cell's struck-out font", 1, toRun('$40', '') + toRun('60', '<b/>'), undefined],
+  ["all is in the cell's struck-out font", 1, '<t>$40</t>', undefined],
+  ['all but a space is struck out', 1, toRun('$40') + toRun(' ', '') + toRun('copay', strike), undefined],
+  ['only a space is struck out', 0, toRun('$40') + toRun(' ', strike) + toRun('copay'), undefined],
+])('a shared or inline text is marked only if it misleads: %s', async (_, style, runs, unmarked) => {
+  const cells = `<c s="${style}" t="s"><v>0</v></c><c s="${style}" t="inlineStr"><is>${runs}</is></c>`;
+  const content = `<sheetData><row>${cells}</row></sheetData>`;
+  const file = toFile(pack({ sheets: [['', content]], strings: `<si>${runs}</si>`, styles }));
+  const text = runs.replaceAll(/<.*?>/g, '');
+  const cell = unmarked === undefined ? text : { kind: 'fault', text, unmarked };
+  expect((await openPlanTables(file))[0].beginning).toEqual([[cell, cell]]);
+  expect((await openTables(file))[0].beginning).toEqual([[text, text]]);
 });
 
 test('a numeric date in a custom column gets a warning if it loses a time other than midnight', async () => {

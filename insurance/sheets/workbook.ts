@@ -172,7 +172,9 @@ function toAnnotatedCell(stored: StoredCell, workbook: Workbook): Cell {
     const hasLostTime = /^\d{4}-\d\d-\d\d$/.test(cell.text) && Number(stored.value) % 1 > 0;
     return hasLostTime ? { ...cell, hasLostTime } : cell;
   }
-  const unmarked =
-    stored.type === 's' ? workbook.unmarkedStrings?.get(Number(stored.value)) : stored.unmarked;
+  const [shared, inline] = workbook.struckStyles?.has(stored.style)
+    ? [workbook.unmarkedInStruckFont, stored.unmarkedInStruckFont]
+    : [workbook.unmarkedStrings, stored.unmarked];
+  const unmarked = stored.type === 's' ? shared?.get(Number(stored.value)) : inline;
   return unmarked === undefined ? cell : toMarked(cell, unmarked);
 }

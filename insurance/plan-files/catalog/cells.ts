@@ -80,7 +80,7 @@ export function takeHalf(cell: Cell, half: 0 | 1, name: string): Cell {
     const taken = takeHalf(textOf(cell), half, name);
     const unmarked = textOf(takeHalf(cell.unmarked, half, name));
     // A superscript or struck-out part in one half leaves the other half readable.
-    const hasMark = typeof taken === 'string' && /\d/.test(taken) && taken !== unmarked;
+    const hasMark = typeof taken === 'string' && taken !== '' && taken !== unmarked;
     return hasMark ? toMarked(taken, unmarked) : taken;
   }
   if (typeof cell !== 'string') return half === 0 ? cell : '';

@@ -1,7 +1,7 @@
 /** Compares a cell with the one that an export of the plan would have: first its text, and then its meaning. */
 import type { Plan } from '../../../src/plan/types.ts';
 import { exact, type Notation } from '../../sheets/notation.ts';
-import { type Cell, explainCell, textOf } from '../../sheets/row.ts';
+import { type Cell, explainCell, isMarked, textOf } from '../../sheets/row.ts';
 import { toText } from '../table/plan-rows.ts';
 import { readCell, toComparable } from './cells.ts';
 import type { Column } from './column.ts';
@@ -19,6 +19,9 @@ export function compareCell(cell: Cell, column: Column, plan: Plan, notation: No
   const exported = column.show(plan);
   const shown = toText(exported).trim();
   const text = textOf(cell);
+  // In a marked-up renewal, the old price is still there, with the words that no longer apply struck out.
+  if (isMarked(cell) && readCell(cell, column.read, notation).kind === 'unreadable')
+    return { kind: 'unreadable', problem: explainCell(cell, column.read, notation) };
   const isComparable = !column.hasOtherType?.(plan);
   // Compares the texts before parsing. A stored text may itself be `NULL` or `#N/A`, which the parser would take for a
   // blank or an error.

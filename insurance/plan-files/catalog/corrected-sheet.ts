@@ -6,7 +6,7 @@
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { type Correction, toPlain } from '../../people-files/census/corrections.ts';
 import { american, type Notation } from '../../sheets/notation.ts';
-import { type Cell, type Reading, textOf, type UnreadableCell } from '../../sheets/row.ts';
+import { type Cell, isMarked, type Reading, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import { readId } from '../table/table-plan.ts';
 import { dropRepeatedAmounts, findTypeInName, isUncoveredHalf } from './cell-parts.ts';
 import { combineCells, isEmpty, isFault, readCell, takeHalf, toFault } from './cells.ts';
@@ -151,7 +151,7 @@ export function toSource(
     if (target.half === undefined) return replaced ?? cell;
     const half = takeHalf(replaced ?? cell, target.half, target.name);
     const taken = replaced === undefined && half !== '' ? (findReplacement(half) ?? half) : half;
-    return isUncoveredHalf(taken, target) ? '' : taken;
+    return !isMarked(taken) && isUncoveredHalf(taken, target) ? '' : taken;
   };
   const scale =
     target.share &&

@@ -4,7 +4,7 @@ import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { ignore } from '../../people-files/census/corrections.ts';
 import type { ReviewedValue } from '../../people-files/census/review.ts';
-import { type Cell, nameTable } from '../../sheets/row.ts';
+import { type Cell, isMarked, nameTable, textOf } from '../../sheets/row.ts';
 import { readCell } from './cells.ts';
 import { findColumn, parseCustomHeader } from './columns.ts';
 import type { CorrectedSheet, Source } from './corrected-sheet.ts';
@@ -16,7 +16,7 @@ import { listNames } from './proposals/phrasing.ts';
 import { listQuestions } from './proposals/questions.ts';
 import type { CatalogReview, ColumnChoices, Question } from './review-types.ts';
 import type { SettledSheet } from './settle-columns.ts';
-import { listTitles, type SheetColumn } from './sheet.ts';
+import { type CatalogSheet, listTitles, type SheetColumn, type SheetValue } from './sheet.ts';
 
 const maxPlainSamples = 3;
 const maxMarkedSamples = 10;
@@ -151,7 +151,8 @@ function takeSamples(corrected: CorrectedSheet, column: SheetColumn, sources: re
   const unreadable: ReviewedValue[] = [];
   const others: ReviewedValue[] = [];
   let unreadableCells = 0;
-  for (const [text, { cell, count: rows }] of column.values) {
+  for (const { cell, count: rows } of listValues(corrected.sheet, column)) {
+    const text = textOf(cell);
     const results = sources.map((source) => describeResult(corrected, source, cell));
     const isCorrected = isAnswered(text);
     if (results.includes(undefined)) {
@@ -168,6 +169,17 @@ function takeSamples(corrected: CorrectedSheet, column: SheetColumn, sources: re
   }
   const values = [...unreadable, ...others.slice(0, maxMarkedSamples)];
   return { header: column.header, values, unreadableCells };
+}
+
+/** Lists the values of a column. Cells with a superscript or struck-out part count apart from others with their text. */
+function listValues({ rows }: CatalogSheet, { at, values }: SheetColumn): SheetValue[] {
+  const marked = groupBy(rows.map(({ cells }) => cells[at] ?? '').filter(isMarked), textOf);
+  return [...values].flatMap(([text, value]) => {
+    const cells = marked.get(text) ?? [];
+    if (cells[0] === undefined) return value;
+    const others = value.count > cells.length ? [{ cell: text, count: value.count - cells.length }] : [];
+    return [{ cell: cells[0], count: cells.length }, ...others];
+  });
 }
 
 const blank = 'blank';

@@ -3,7 +3,14 @@ import type { Price } from '../../rules/care/cost-sharing.ts';
 import { assignCodes, toServiceCode } from '../../rules/care/service-codes.ts';
 import { type BenefitDraft, present } from '../../rules/document/make.ts';
 import { type Limit, readCovered, readLimit, readText, readYesNo, saysNothing } from '../../sheets/cells.ts';
-import { nameTable, type Parse, type Row, type TableRow, type UnreadableCell } from '../../sheets/row.ts';
+import {
+  isMarked,
+  nameTable,
+  type Parse,
+  type Row,
+  type TableRow,
+  type UnreadableCell,
+} from '../../sheets/row.ts';
 import type { Finding } from '../layout.ts';
 import type { CmsColumns } from './columns.ts';
 import type { CmsFile } from './kinds.ts';
@@ -81,7 +88,7 @@ export class Benefits {
     );
     const key = texts.join('\0');
     const known = this.#known.get(key);
-    if (known !== undefined) return known;
+    if (known !== undefined && !cells.some(isMarked)) return known;
     const benefit = readBenefit(row);
     if (benefit !== undefined && unreadable.length === 0) this.#known.set(key, benefit);
     return benefit;

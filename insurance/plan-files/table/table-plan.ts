@@ -214,7 +214,9 @@ function readTier(row: Row, former: Row, toColumn: (member: string) => string): 
   // Unchanged cells keep the stored price without parsing, because its text may be unreadable.
   if (
     before !== undefined &&
-    Object.values(columns).every((column) => row.text(column) === former.text(column))
+    Object.values(columns).every(
+      (column) => row.text(column) === former.text(column) && !row.isMarked(column),
+    )
   )
     return before;
   const price = row.price(columns);

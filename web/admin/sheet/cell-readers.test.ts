@@ -2,8 +2,11 @@
 import { describe, expect, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { convertCatalog } from '../../../insurance/plan-files/catalog/catalog.fixture.ts';
+import { Benefits } from '../../../insurance/plan-files/cms/benefits.ts';
 import { convertFiles } from '../../../insurance/plan-files/convert.fixture.ts';
+import { MemoryStore } from '../../../insurance/plan-files/store.fixture.ts';
 import { toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
+import { Row, toMarked } from '../../../insurance/sheets/row.ts';
 import { writeWorkbook } from '../../../insurance/sheets/write-workbook.ts';
 import { amountFields, toBenefitField } from './cost-fields.ts';
 import { toCustomField } from './custom-fields.ts';
@@ -101,6 +104,10 @@ const cases: readonly Case[] = [
   { kind: 'price', cell: '$2,500 max per calendar year', says: unrecognized },
   { kind: 'price', cell: '$20^1^', says: marked },
   { kind: 'price', cell: '$20~ after deductible~', says: marked },
+  { kind: 'price', cell: 'No charge~ after deductible~', says: marked },
+  { kind: 'price', cell: '~$20~ copay', says: marked },
+  { kind: 'price', cell: '~Not~ Covered', says: marked },
+  { kind: 'price', cell: '~$20 copay~', value: '$20 copay' },
 
   { kind: 'date', cell: '4/1/27', value: '2027-04-01' },
   { kind: 'date', cell: '7/1/98', value: '2098-07-01', says: 'is read as a day in 2098' },
@@ -111,6 +118,7 @@ const cases: readonly Case[] = [
   { kind: 'date', cell: '2027-12-31T23:59:59Z', value: '2027-12-31' },
 
   { kind: 'name', cell: 'Gold 500^1^', value: 'Gold 5001' },
+  { kind: 'name', cell: 'Gold~ Plus~', value: 'Gold Plus' },
 
   { kind: 'custom yes/no', cell: 'Yes', value: true },
   { kind: 'custom yes/no', cell: 'FALSE', value: false },
@@ -276,6 +284,7 @@ test.each([
   ['$500^1^ / $1,000', []],
   ['$500^1^ / $1,000^1^', []],
   ['~$400 /~ $500', []],
+  ['$500 / ~Not~ Covered', [[500, undefined]]],
 ])('the deductibles %s are reported once, and only a half without a mark is read', async (cell, amounts) => {
   const given = [{ header: 'Deductible', meaning: 'deductible / familyDeductible' }];
   const file = await toWorkbook([{ ...ownRow, Deductible: cell }]);
@@ -284,6 +293,81 @@ test.each([
     amounts,
   );
   expect(said).toEqual([expect.stringContaining(marked)]);
+});
+
+test('a partly struck-out half of a pair of prices is unreadable, and the other half is read', async () => {
+  const given = [{ header: 'Visit', meaning: 'benefit primary-care / benefit specialist' }];
+  const file = await toWorkbook([{ ...ownRow, Visit: '$20 / ~Not~ Covered' }]);
+  const { plans, said } = await convertCatalog(file, { given, isAccepted: true });
+  expect(plans[0].benefits).toMatchObject([{ code: 'primary-care', copay: 20 }]);
+  expect(said).toEqual([expect.stringContaining(marked)]);
+});
+
+test('a struck-out word changes no key, header, or text', async () => {
+  const row = { ...ownRow, 'Plan Code': 'A~B~', 'Sales~ Team~': '~East~ West', PCP: '~Not~ Covered' };
+  const { plans, reviews } = await convertCatalog(await toWorkbook([row]), { isAccepted: true });
+  expect(plans).toMatchObject([{ objectId: 'example.com:AB:2027', custom: { salesTeam: 'East West' } }]);
+  expect(reviews[0].columns.at(-1).meaning).toBe('benefit primary-care');
+});
+
+test.each([
+  ['~Not~ Covered', 'Not Covered', 'Not Covered'],
+  ['Not Covered', 'Not Covered', '~Not~ Covered'],
+])('of the prices %s, %s, and %s, the review counts one as unreadable', async (...prices) => {
+  const rows = prices.map((PCP, at) => ({ ...ownRow, 'Plan Code': `A${at}`, PCP }));
+  const { reviews } = await convertCatalog(await toWorkbook(rows));
+  expect(reviews[0].warnings).toContainEqual(expect.stringContaining('1 cell is unreadable, in "PCP"'));
+});
+
+const tableRow = {
+  plan: 'A1',
+  planYear: '2027',
+  planType: 'PPO',
+  validFrom: '2027-01-01',
+  deductible: '500',
+  benefit: 'Specialist',
+  covered: 'yes',
+};
+
+test.each([
+  ["a company's price", ownRow, 'PCP', '$20 copay~ after deductible~'],
+  ["a company's uncovered service", ownRow, 'PCP', '~Not~ covered'],
+  ["a company's amount", ownRow, 'Deductible', '~5~00'],
+  ["a plan table's price", tableRow, 'copay', '$20 copay~ after deductible~'],
+  ["a plan table's coverage", tableRow, 'covered', '~Not~ covered'],
+])(
+  '%s is reported if a part is struck out, although its whole text is stored',
+  async (_, row, header, cell) => {
+    const store = new MemoryStore();
+    const cells = [];
+    for (const text of [cell.replaceAll('~', ''), cell]) {
+      const files = { 'plans.xlsx': await toWorkbook([{ ...row, [header]: text }]) };
+      await store.import(files, {
+        choices: { isAccepted: true },
+        onDecision: (each) => cells.push(each.cells),
+      });
+    }
+    expect(cells).toMatchObject([[], [{ column: header, problem: expect.stringContaining(marked) }]]);
+  },
+);
+
+test('a plan table does not store the text of a partly struck-out price', async () => {
+  const file = await toWorkbook([{ ...tableRow, copay: '$20', 'out-of-network copay': '~Not~ covered' }]);
+  const { plans, said } = await convertFiles({ [file.name]: await file.bytes() });
+  expect(plans[0].benefits[0].otherTiers).toBeUndefined();
+  expect(said).toEqual([expect.stringContaining(marked)]);
+});
+
+test('a CMS benefit with a partly struck-out price is not taken for an earlier one with the same text', () => {
+  const columns = new Map(['BenefitName', 'IsCovered', 'CopayInnTier1'].map((name, at) => [name, at]));
+  const benefits = new Benefits({ get: (name) => columns.get(name) ?? -1 });
+  const unreadable = [];
+  const read = (price) => {
+    const row = { cells: ['Specialist Visit', 'Covered', price], columns, place: { file: 'a.xlsx', row: 2 } };
+    return benefits.read(new Row([row], (cell) => unreadable.push(cell)), row, unreadable).copay;
+  };
+  expect([read('$4060'), read(toMarked('$4060', '60'))]).toEqual([4060, undefined]);
+  expect(unreadable).toMatchObject([{ column: 'CopayInnTier1' }]);
 });
 
 test('a rate table gets the same warnings about its dates', async () => {
