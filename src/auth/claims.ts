@@ -10,7 +10,7 @@ export interface AccessRules {
    * itself the organization's name.
    */
   readonly orgs: ReadonlyMap<string, string>;
-  /** The claim that lists the caller's roles. Default: `roles`. */
+  /** The claim that lists the caller's roles. If it is set, a string there is one role. Default: `roles`. */
   readonly rolesClaim?: string | undefined;
   /** Maps a scope or role in a token to the further scopes that it grants. The key `*` applies to every token. */
   readonly grants: ReadonlyMap<string, readonly string[]>;
@@ -169,7 +169,9 @@ function isControl(character: string): boolean {
  * request, so this claim counts only if the client has requested no scope of Planbase.
  */
 function readScopes(payload: JWTPayload, rules: AccessRules): ReadonlySet<string> {
-  const { grants, addsPermissions, rolesClaim = 'roles' } = rules;
+  const { grants, addsPermissions, rolesClaim } = rules;
+  // Some issuers send a single role as a string. In a claim that the operator has not named, a string may mean anything.
+  const roles = rolesClaim === undefined ? payload['roles'] : [payload[rolesClaim]].flat();
   const withGrants = (scopes: readonly string[]) => [
     ...scopes,
     ...scopes.flatMap((scope) => grants.get(scope) ?? []),
@@ -178,7 +180,7 @@ function readScopes(payload: JWTPayload, rules: AccessRules): ReadonlySet<string
   const usesPermissions = addsPermissions || !requested.some((scope) => rights.includes(scope));
   return new Set([
     ...requested,
-    ...withGrants(rolesIn(payload[rolesClaim])),
+    ...withGrants(rolesIn(roles)),
     ...(usesPermissions ? withGrants(rolesIn(payload['permissions'])) : []),
     ...(grants.get('*') ?? []),
   ]);

@@ -144,6 +144,18 @@ test.each(['scope', 'scp', 'roles', 'permissions'])(
   },
 );
 
+test.each([
+  ['groups', { groups: 'plans:read' }, ['plans:read']],
+  ['roles', { roles: 'Plan editors' }, ['Plan editors', 'plans:write']],
+  ['roles', { roles: 'not plans:admin' }, ['not plans:admin']],
+  ['groups', { roles: 'plans:read', permissions: 'plans:read' }, []],
+  [undefined, { roles: 'plans:read', permissions: 'plans:read' }, []],
+])('with the rolesClaim %p, the texts in %j count as the roles %j', async (rolesClaim, claims, scopes) => {
+  const entry = { issuer: issuer.url, rolesClaim, scopes: { 'Plan editors': 'plans:write' } };
+  const settings = { AUTH_ISSUER: issuer.url, AUTH_ISSUERS: JSON.stringify([entry]) };
+  expect(await authenticate(settings, { aud: 'planbase', org: 'acme', ...claims })).toMatchObject({ scopes });
+});
+
 test.each(['plans:write', 'plans:admin', 'reader'])(
   'permissions add nothing to the scope %s',
   async (scope) => {
