@@ -58,6 +58,31 @@ export function judgeText(bytes: Uint8Array, check: Check): ReturnType<typeof ju
 export const toBulkHint = (bulk: string | undefined): string | undefined =>
   bulk && `To send more than one, use ${bulk} with one per line (application/x-ndjson).`;
 
+const jsonPatch = 'application/json-patch+json';
+
+/**
+ * Names the right media type if a patch has the shape of another kind. A client that is generated from the contract may
+ * send every patch under the same type.
+ *
+ * @param accepted the media types of the operation
+ */
+export function namePatchType(
+  refusal: Refusal,
+  bytes: Uint8Array,
+  sent: string,
+  accepted: readonly string[],
+): Refusal {
+  if ('malformed' in refusal || !accepted.includes(jsonPatch)) return refusal;
+  // The body is valid JSON, so its first visible ASCII character shows its type. A large one is not parsed again.
+  const first = String.fromCharCode(bytes.find((byte) => byte > 0x20 && byte < 0x80) ?? 0);
+  if (first === '[' && sent !== jsonPatch)
+    return { ...refusal, detail: `The body is a list. Send a JSON Patch as ${jsonPatch}.` };
+  if (first !== '{' || sent !== jsonPatch) return refusal;
+  const detail =
+    'The body is an object, but a JSON Patch is a list of operations. Send a partial plan as application/json, or a JSON Merge Patch as application/merge-patch+json.';
+  return { ...refusal, detail };
+}
+
 /** @param findFurther returns the faults that no schema can describe */
 export function toRefusalProblem(
   refusal: Refusal,

@@ -333,6 +333,22 @@ describe('request bodies', () => {
     expect(problem.errors).toEqual([{ pointer: '', detail: 'must be an object' }]);
   });
 
+  const operations = '[{"op":"remove","path":"/planName"}]';
+  const asList = /^The body is a list\..* application\/json-patch\+json\.$/;
+  const asObject = /^The body is an object[^/]* application\/json,.* application\/merge-patch\+json\.$/;
+  const asUsual = /^Fix the problems/;
+
+  test.each([
+    ['a list', 'application/json', operations, asList],
+    ['a list', 'application/merge-patch+json', `\n ${operations}`, asList],
+    ['an object', 'application/json-patch+json', '{"planName":"Elm"}', asObject],
+    ['a faulty list', 'application/json-patch+json', '[{"op":"drop"}]', asUsual],
+    ['a text', 'application/json-patch+json', '"{}"', asUsual],
+  ])('of a patch are told the type that fits, if any: %s as %s', async (_, type, body, detail) => {
+    const response = await send('PATCH', '/v1/plans/x', { 'content-type': type, 'if-match': '*' }, body);
+    expect(await readProblem(response)).toMatchObject({ status: 422, detail: expect.stringMatching(detail) });
+  });
+
   test.each(['text/plain', 'application/json; charset=latin1', 'application/merge-patch+json', 'json', ''])(
     'of type %p return 415 with the accepted types',
     async (type) => {
