@@ -1,6 +1,5 @@
 /** Quotes a sheet's texts in a question, which must stay short whatever the sheet has. */
 
-const maxExamples = 5;
 const maxQuotedLength = 60;
 
 export const quote = (text: string): string =>
@@ -13,7 +12,7 @@ export function listNames(names: readonly string[], maxNames = 8): string {
 }
 
 /** Returns `one; two; and 3 more`, for examples that may have commas. */
-export function listExamples(examples: readonly string[]): string {
+export function listExamples(examples: readonly string[], maxExamples = 5): string {
   const more = examples.length > maxExamples ? [`and ${examples.length - maxExamples} more`] : [];
   return [...examples.slice(0, maxExamples), ...more].join('; ');
 }

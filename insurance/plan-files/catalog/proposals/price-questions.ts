@@ -1,5 +1,6 @@
 /** Asks about numbers in prices that can be read in two ways. */
 
+import { count } from '../../../../src/lib/count.ts';
 import { textOf } from '../../../sheets/row.ts';
 import { findCellNotation, isEmpty, isFault, readCell } from '../cells.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
@@ -7,7 +8,7 @@ import { type Target, terms } from '../meanings.ts';
 import { readBareNumber, readCatalogPrice, writeCatalogPrice, writePercent } from '../prices.ts';
 import { type Answer, awaited, type Question } from '../review-types.ts';
 import { changeTargets, findAnswered, listHeaders, replaceValues, toCustomField } from './answers.ts';
-import { listNames, quote } from './phrasing.ts';
+import { listExamples, listNames, quote } from './phrasing.ts';
 import { listTexts } from './values.ts';
 import { askAboutDollars, askAboutWording } from './wording-questions.ts';
 import { hasAny, toWords, type Words } from './words.ts';
@@ -20,6 +21,8 @@ interface Prices extends Source {
   readonly shares: readonly number[];
   /** From 0 to 1, the percentages that are called coinsurance. Some insurers use that word for their own share. */
   readonly coinsurances: readonly number[];
+  /** The share, from 0 to 1, in each cell that has a percentage or a fraction, by the whole text of the cell. */
+  readonly shareByText: ReadonlyMap<string, number>;
   readonly hasDollars: boolean;
 }
 
@@ -38,8 +41,9 @@ function describePrices(source: Source, { notation }: CorrectedSheet): Prices {
   const bare: { text: string; number: number }[] = [];
   const shares: number[] = [];
   const coinsurances: number[] = [];
+  const shareByText = new Map<string, number>();
   let hasDollars = false;
-  for (const value of source.column.values.values()) {
+  for (const [written, value] of source.column.values) {
     const cell = source.take(value.cell);
     if (isEmpty(cell) || isFault(cell)) continue;
     const text = textOf(cell);
@@ -49,12 +53,18 @@ function describePrices(source: Source, { notation }: CorrectedSheet): Prices {
     hasDollars ||= text.includes('$');
     const lacksPayer = text.includes('%') && !/you pay|100 ?% covered|^covered/i.test(text);
     const price = lacksPayer ? readCatalogPrice(text, ownNotation) : undefined;
-    if (price !== undefined) (/co-?ins/i.test(text) ? coinsurances : shares).push(price.coinsurance ?? 0);
+    if (price !== undefined) {
+      (/co-?ins/i.test(text) ? coinsurances : shares).push(price.coinsurance ?? 0);
+      shareByText.set(written, price.coinsurance ?? 0);
+    } else if (number && (number < 1 || hasOnlyShares(source.target)))
+      shareByText.set(written, toShare(number));
   }
-  if (hasOnlyShares(source.target))
-    for (const { number } of bare) shares.push(number > 1 ? number / 100 : number);
-  return { ...source, words: toWords(source.column.title), bare, shares, coinsurances, hasDollars };
+  if (hasOnlyShares(source.target)) for (const { number } of bare) shares.push(toShare(number));
+  const words = toWords(source.column.title);
+  return { ...source, words, bare, shares, coinsurances, shareByText, hasDollars };
 }
+
+const toShare = (number: number): number => (number > 1 ? number / 100 : number);
 
 const hasOnlyShares = ({ share }: Target): boolean => share === 'coinsurance' || share === 'plan pays';
 
@@ -144,7 +154,7 @@ function askWhoPays(
   const unlabeled = all.filter(({ words }) => !words.includes('member'));
   const high = unlabeled
     .flatMap(({ shares, bare }) => [...shares, ...bare.filter(isFraction).map(({ number }) => number)])
-    .filter((share) => share > 0.5);
+    .filter(isHigh);
   const isSettled = ({ target: { share }, column }: Prices) =>
     share === 'plan pays' || (share !== undefined && chosen.has(column.header));
   // This question covers both sides of a column of pairs, because the answer to another question may apply a single
@@ -162,7 +172,7 @@ function askWhoPays(
   }));
   return [
     {
-      text: `Who pays the percentages in ${listNames(headers)}? If the plan pays ${writePercent(example)}, the member's coinsurance is ${writePercent(1 - example)}.`,
+      text: `Who pays the percentages in ${listNames(headers)}? If the plan pays ${writePercent(example)}, the member's coinsurance is ${writePercent(1 - example)}. ${describeHighShares(corrected, open) ?? describeHighShares(corrected, unlabeled)} The answer applies to every row, so if only some percentages are the plan's share, correct them in the sheet.`,
       headers,
       answers: [
         toAnswer(corrected, open, 'The plan pays them', 'plan pays'),
@@ -170,6 +180,30 @@ function askWhoPays(
       ],
     },
   ];
+}
+
+const isHigh = (share: number): boolean => share > 0.5;
+
+const maxNamedCells = 3;
+
+/** Counts the high percentages of some columns, and says where the first ones are. Undefined if there are none. */
+function describeHighShares({ sheet }: CorrectedSheet, prices: readonly Prices[]): string | undefined {
+  // A cell that fills several benefits has only one percentage, unless it is a pair.
+  const sides = new Map(prices.map((each) => [`${each.column.at} ${each.target.half}`, each]));
+  const high: string[] = [];
+  let total = 0;
+  for (const { cells, place } of sheet.rows.filter(({ isShifted }) => !isShifted)) {
+    for (const { column, shareByText } of sides.values()) {
+      const text = textOf(cells[column.at]);
+      const share = shareByText.get(text);
+      if (share === undefined) continue;
+      total++;
+      if (isHigh(share)) high.push(`${quote(text)} in row ${place.row} of ${quote(column.header)}`);
+    }
+  }
+  if (high.length === 0) return undefined;
+  const howMany = `${high.length.toLocaleString('en-US')} of ${count(total, 'percentage')}`;
+  return `${howMany} ${high.length === 1 ? 'is' : 'are'} above 50%: ${listExamples([...new Set(high)], maxNamedCells)}.`;
 }
 
 /** A plan rarely pays less than this share, so a row with a lower percentage lists what the member pays. */
@@ -186,13 +220,13 @@ function askWhoPaysCoinsurance(
   const inNetwork = foreign.filter(
     ({ target, words }) => target.name.startsWith('benefit ') && !words.includes('member'),
   );
-  if (!inNetwork.some(({ coinsurances }) => coinsurances.some((share) => share > 0.5))) return [];
+  if (!inNetwork.some(({ coinsurances }) => coinsurances.some(isHigh))) return [];
   const isDoubtful = corrected.sheet.rows.some(({ cells }) => {
     const shares = inNetwork.flatMap(
       ({ column, take }) =>
         readCell(take(cells[column.at] ?? ''), readCatalogPrice, corrected.notation).value?.coinsurance ?? [],
     );
-    return Math.max(...shares) > 0.5 && Math.min(...shares) >= minPlanShare;
+    return isHigh(Math.max(...shares)) && Math.min(...shares) >= minPlanShare;
   });
   if (!isDoubtful) return [];
   const asShares = foreign.map((each) => ({ ...each, shares: [...each.shares, ...each.coinsurances] }));

@@ -77,6 +77,31 @@ test.each([
   expect(plans.flatMap(({ benefits }) => benefits.map(toPrice)).join('; ')).toBe(prices);
 });
 
+test.each([
+  [
+    'ID,PCP,Inpatient\nA,20%,20%\nB,20%,30%\nC,$25,80%',
+    '1 of 5 percentages is above 50%: "80%" in row 4 of "Inpatient".',
+  ],
+  [
+    'ID,PCP / Specialist\nA,20% / 70%\nB,20% / 70%',
+    '2 of 4 percentages are above 50%: "20% / 70%" in row 2 of "PCP / Specialist"; "20% / 70%" in row 3 of',
+  ],
+  ['ID,ER coinsurance\nA,20\nB,80', '1 of 2 percentages is above 50%: "80" in row 3'],
+  ['ID,ER coinsurance\nA,0.2\nB,0.8', '1 of 2 percentages is above 50%: "0.8" in row 3'],
+  [
+    'ID,ER\nA,30% coinsurance\nB,80% coinsurance',
+    '1 of 2 percentages is above 50%: "80% coinsurance" in row 3',
+  ],
+  ['ID,Basic (plan pays),Major\nA,80%,40%\nB,80%,60%', '1 of 2 percentages is above 50%: "60%" in row 3'],
+  ['ID,Basic (plan pays),Major\nA,80%,40%', '1 of 2 percentages is above 50%: "80%" in row 2 of "Basic'],
+  [`ID,ER${[...'ABCDE'].map((key) => `\n${key},80%`).join('')}`, '"80%" in row 4 of "ER"; and 2 more.'],
+])('the question who pays counts the high percentages of %j, and names their rows', async (csv, words) => {
+  const [{ text, answers }] = (await accept(csv)).reviews[0].questions;
+  expect(text).toContain(words);
+  expect(text).toContain('correct them in the sheet');
+  expect(answers.flatMap(({ corrections }) => corrections).filter(({ value }) => value)).toEqual([]);
+});
+
 test('an answer for the column with high percentages leaves the question open for the others', async () => {
   const basic = { header: 'Basic', meaning: 'benefit basic-dental-adult (plan pays)' };
   const { reviews } = await accept('ID,Basic,Major\nA,80%,40%', [...defaults, basic]);
