@@ -115,7 +115,7 @@ test.each([
   [
     '500,4000,$20,No,',
     '500,,4000,$25,No',
-    'OOP: is empty beside an unreadable cell, so the row may have slipped',
+    'OOP: has no value beside an unreadable cell, so the row may have slipped',
   ],
   [
     '500,4000,$20,No,',
