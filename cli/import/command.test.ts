@@ -384,7 +384,7 @@ test('a table does not replace what somebody else has corrected, except with --o
   const { code, output } = await run(prices('$35', '$90'), '--replace');
   expect([code, output]).toEqual([
     1,
-    expect.stringContaining('example.com:P:2026: kept, because ann has changed it.'),
+    expect.stringContaining('example.com:P:2026: kept, because ann has imported or edited it.'),
   ]);
   expect(copays()).toEqual(['Scan 90', 'Scan review 31']);
   expect(await run(prices('$35', '$90'), '--replace', '--overwrite')).toMatchObject({ code: 0 });

@@ -2,7 +2,9 @@
 import {
   addSaved,
   type Correction,
+  findSaved,
   ignore,
+  type SavedCorrections,
   toPlain,
 } from '../../insurance/people-files/census/corrections.ts';
 import type { ReviewedColumn } from '../../insurance/people-files/census/review.ts';
@@ -70,11 +72,13 @@ export async function readChoices(values: Values<typeof columnOptions>): Promise
  * Prints how the sheets are read, and saves their columns once they are confirmed.
  *
  * @param reviews undefined if the files are no catalog
+ * @param isDryRun whether to print even the columns that are read as they were saved
  * @throws {ExplainedError} unless the import can go on
  */
 export async function confirmColumns(
   reviews: readonly CatalogReview[] | undefined,
   choices: CommandChoices,
+  isDryRun = false,
 ): Promise<void> {
   const { given = [], saved = [], file, isAccepted } = choices;
   if (reviews === undefined) {
@@ -84,7 +88,13 @@ export async function confirmColumns(
     );
   }
   const shown = reviews.filter(({ hasOwnHeaders, isConfirmed }) => !hasOwnHeaders || !isConfirmed);
-  printLines(shown.flatMap(describeReview));
+  for (const review of shown) {
+    const isKnown = !isDryRun && isAsSaved(review, saved);
+    printLines([...(isKnown ? [summarizeReading(review)] : describeReading(review)), ...review.warnings]);
+    // One example shows how to correct any value.
+    if (review === shown.find(hasUnreadable)) printLines(listRemedies(review, false).slice(0, 1));
+    printLines(review.questions.flatMap(describeQuestion));
+  }
   const headers = new Set(reviews.flatMap(({ columns }) => columns.map(({ header }) => toPlain(header))));
   const stray = given.find(({ header }) => header !== defaultHeader && !headers.has(toPlain(header)));
   if (stray !== undefined)
@@ -96,6 +106,16 @@ export async function confirmColumns(
   if (file !== undefined && shown.length > 0 && (isAccepted || given.length > 0))
     await writeSaved(file, shown.reduce(addSaved, saved));
 }
+
+/** Whether every meaning, replaced value, and default of a sheet is the one that was saved for its headers. */
+function isAsSaved({ headers, corrections }: CatalogReview, saved: readonly SavedCorrections[]): boolean {
+  const toText = ({ header, value, meaning }: Correction) =>
+    JSON.stringify([toPlain(header), value, meaning]);
+  const known = new Set(findSaved(saved, headers)?.corrections.map(toText));
+  return corrections.every((correction) => known.has(toText(correction)));
+}
+
+const hasUnreadable = (review: CatalogReview): boolean => listRemedies(review, false).length > 0;
 
 const isProposed = ({ source }: ReviewedColumn): boolean => source === 'values' || source === 'layout';
 
@@ -122,8 +142,11 @@ const markUnreadable = (column: ReviewedColumn): ReviewedColumn => ({
 const explainId = (id: string): string =>
   id.startsWith('ORG:') ? `${id}, where ORG stands for your organization` : id;
 
-function describeReview(review: CatalogReview): string[] {
-  const { columns, rowCount, firstId, warnings, questions, isConfirmed } = review;
+const summarizeReading = ({ file, rowCount }: CatalogReview): string =>
+  `${file} has ${count(rowCount, 'row')}, and was read with the saved columns. To see them, add --dry-run.`;
+
+function describeReading(review: CatalogReview): string[] {
+  const { columns, rowCount, firstId, isConfirmed } = review;
   const defaults = Object.entries(review.defaults).map(([name, text]) => `${name}=${text}`);
   return [
     ...describeColumns({ ...review, columns: columns.map(markUnreadable) }, describeMeaning),
@@ -131,9 +154,6 @@ function describeReview(review: CatalogReview): string[] {
     `It has ${count(rowCount, 'row')}.${firstId === undefined ? '' : ` The first plan's ID is ${explainId(firstId)}.`}`,
     // Once the columns are confirmed, the import itself prints the defaults.
     ...(defaults.length > 0 && !isConfirmed ? [`Defaults: ${defaults.join(', ')}.`] : []),
-    ...warnings,
-    ...listRemedies(review, false),
-    ...questions.flatMap(describeQuestion),
   ];
 }
 

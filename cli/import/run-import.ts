@@ -73,7 +73,7 @@ async function importPlans(paths: readonly string[], options: ImportOptions): Pr
     paths.map((path) => Bun.file(path)),
     options.columns && { ...options.columns, findOrg },
   );
-  if (options.columns !== undefined) await confirmColumns(files?.columns, options.columns);
+  if (options.columns !== undefined) await confirmColumns(files?.columns, options.columns, options.dryRun);
   if (files === undefined) return await importJson(paths, options);
   return await importTables(files, paths, options).catch((cause) => {
     if (!(cause instanceof OtherLayoutError)) throw cause;

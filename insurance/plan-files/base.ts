@@ -29,8 +29,8 @@ export function findBase(
 
 const historyUnavailable: Note = { text: 'its history is not available yet. Try again later' };
 
-const toChangedBy = (editor = 'someone else'): Note => ({
-  text: `${editor} has changed it`,
+const toChangedBy = (editor = 'someone else', verb = 'changed'): Note => ({
+  text: `${editor} has ${verb} it`,
   remedy: 'overwrite',
 });
 
@@ -65,7 +65,9 @@ async function findExportedBase(
   if (revision === newest.revision) return current;
   const editor = overwrites ? subject : await revisions.findEditor(newest);
   if (editor === undefined && !overwrites && revisions.isHistoryBehind) return historyUnavailable;
-  if (editor !== subject) return toChangedBy(editor);
+  // Without a revision, the last write may be the import of an earlier file. The history does not tell it from an edit.
+  if (editor !== subject)
+    return toChangedBy(editor, revision === undefined ? 'imported or edited' : 'changed');
   // Exported tables have revisions, but exported JSON may lack them.
   if (revision === undefined)
     return keepsEdits && whole !== undefined && !isCreation(newest)

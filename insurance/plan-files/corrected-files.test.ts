@@ -204,7 +204,9 @@ test("a table does not undo a colleague's edit that a correction has kept", asyn
   store.edit(first, raiseDeductible, { actor: 'ann' });
   await store.import(writeMarket([{ ...one, rate: 420 }]));
   const table = `plan,planYear,deductible,benefit\n${first},2027,900,Specialist Visit`;
-  expect((await store.import({ 'table.csv': table })).said).toEqual(['kept, because ann has changed it']);
+  expect((await store.import({ 'table.csv': table })).said).toEqual([
+    'kept, because ann has imported or edited it',
+  ]);
 });
 
 test('a table that needs the history says that it is unavailable, and blames nobody', async () => {

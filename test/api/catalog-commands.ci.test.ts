@@ -37,8 +37,11 @@ test('accepted columns are saved, and apply to the next version of the sheet', a
   await file('sheet.csv').write(sheet.replace('$25', '$30'));
   expect(await importSheet('--replace')).toMatchObject({
     code: 0,
-    errors: expect.stringContaining('planYear 2027'),
+    errors: expect.stringMatching(
+      /^sheet.csv has 1 row, and was read with the saved columns.*planYear 2027/ms,
+    ),
   });
+  expect((await importSheet('--dry-run')).errors).toMatch(/PCP Copay +benefit primary-care/);
   expect(await read()).toMatchObject({
     planCostShares: { deductible: 1500, copay: 30 },
     custom: { region: '004100' },

@@ -134,7 +134,7 @@ test('the first screen counts the plans that are held up, and has their reason o
   await untilCurrent(page);
   await button('Use these columns').click();
   await heading('1 plan would be added, 29 plans are held up');
-  expect(await page.getByText('Kept, because first-user has changed it').count()).toBe(1);
+  expect(await page.getByText('Kept, because first-user has imported or edited it').count()).toBe(1);
   expect(await warnings.textContent()).toContain('replace any edits');
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 });

@@ -13,13 +13,17 @@ export function findTypeInName(name: string): string | undefined {
   return other === undefined ? type?.replace(/^HMO.?POS$/, 'HMO-POS') : undefined;
 }
 
+const isNotCovered = (cell: Cell): boolean => readCatalogPrice(textOf(cell), american)?.covered === false;
+
 /**
  * Whether half of a pair says that the plan has no such deductible, as the second half of `$1,500 / Not Covered` does.
  */
 export const isUncoveredHalf = (cell: Cell, { name, half }: Target): boolean =>
-  half !== undefined &&
-  /.deductible$/i.test(name) &&
-  readCatalogPrice(textOf(cell), american)?.covered === false;
+  half !== undefined && /.deductible$/i.test(name) && isNotCovered(cell);
+
+/** Like `isUncoveredHalf`, but for an out-of-pocket maximum. */
+export const isUncoveredLimit = (cell: Cell, { name, half }: Target): boolean =>
+  half !== undefined && /.outOfPocketLimit$/i.test(name) && isNotCovered(cell);
 
 /** Leaves out a cell that only repeats a part of another, as `30%` does beside `30% after deductible`. */
 export function dropRepeatedAmounts(cells: readonly Cell[], notation: Notation): Cell[] {

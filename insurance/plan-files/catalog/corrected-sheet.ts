@@ -8,7 +8,7 @@ import { type Correction, toPlain } from '../../people-files/census/corrections.
 import { american, type Notation } from '../../sheets/notation.ts';
 import { type Cell, isMarked, type Reading, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import { readId } from '../table/table-plan.ts';
-import { dropRepeatedAmounts, findTypeInName, isUncoveredHalf } from './cell-parts.ts';
+import { dropRepeatedAmounts, findTypeInName, isUncoveredHalf, isUncoveredLimit } from './cell-parts.ts';
 import { combineCells, isEmpty, isFault, readCell, takeHalf, toFault } from './cells.ts';
 import type { Column } from './column.ts';
 import { findColumn } from './columns.ts';
@@ -34,6 +34,8 @@ export interface Source {
 export class CorrectedSheet {
   readonly sheet: CatalogSheet;
   readonly corrections: readonly Correction[];
+  /** The headers whose meanings a person has stated or saved. The others are only proposed. */
+  readonly chosen: ReadonlySet<string>;
   /** Ordered like the corrections. The parts of a composite key are joined in this order. */
   readonly sources: readonly Source[];
   /** The plan values that the sheet fills, except keys. Sorted, so a benefit precedes its out-of-network price. */
@@ -48,9 +50,14 @@ export class CorrectedSheet {
   readonly #sourcesByName: ReadonlyMap<string, readonly Source[]>;
 
   /** A column is not used unless a correction gives it a valid meaning. */
-  constructor(sheet: CatalogSheet, corrections: readonly Correction[]) {
+  constructor(
+    sheet: CatalogSheet,
+    corrections: readonly Correction[],
+    chosen: ReadonlySet<string> = new Set(),
+  ) {
     this.sheet = sheet;
     this.corrections = corrections;
+    this.chosen = chosen;
     const used = listTargets(sheet, corrections);
     const columns = new Map<string, Column>();
     for (const name of used.map(({ target }) => target.name).sort()) {
@@ -75,7 +82,13 @@ export class CorrectedSheet {
       values.get(defaultHeader)?.map(({ value = '', meaning }) => [value, meaning.trim()]),
     );
     this.sources = used.map(({ column, target }) =>
-      toSource(column, target, values.get(toPlain(column.header)) ?? [], this.notation),
+      toSource(
+        column,
+        target,
+        values.get(toPlain(column.header)) ?? [],
+        this.notation,
+        chosen.has(column.header),
+      ),
     );
     this.#sourcesByName = groupBy(this.sources, ({ target }) => target.name);
     this.isCompanySheet = !isLikeExport(listTitles(sheet)) && !this.#sourcesByName.has('objectId');
@@ -135,12 +148,16 @@ function listTargets({ columns }: CatalogSheet, corrections: readonly Correction
   });
 }
 
-/** @param corrections the corrections that replace cell texts in this column */
+/**
+ * @param corrections the corrections that replace cell texts in this column
+ * @param isChosen whether a person has stated or saved the column's meaning
+ */
 export function toSource(
   column: SheetColumn,
   target: Target,
   corrections: readonly Correction[],
   notation: Notation,
+  isChosen = false,
 ): Source {
   const replacements = new Map(corrections.map(({ value = '', meaning }) => [toPlain(value), meaning]));
   const findReplacement = (cell: Cell) =>
@@ -151,7 +168,8 @@ export function toSource(
     if (target.half === undefined) return replaced ?? cell;
     const half = takeHalf(replaced ?? cell, target.half, target.name);
     const taken = replaced === undefined && half !== '' ? (findReplacement(half) ?? half) : half;
-    return !isMarked(taken) && isUncoveredHalf(taken, target) ? '' : taken;
+    const isUncovered = isUncoveredHalf(taken, target) || (isChosen && isUncoveredLimit(taken, target));
+    return isUncovered && !isMarked(taken) ? '' : taken;
   };
   const scale =
     target.share &&

@@ -156,7 +156,7 @@ test("a row with a revision merges with a colleague's changes, and one without i
   const exported = await (await exportCatalog([store.plans.P], 'csv', 1e15 + 1)).text();
   store.edit('P', (plan) => Object.assign(plan, { planName: 'Theirs', planType: 'HMO' }), { actor: 'job' });
   expect((await store.import({ 'a.csv': toTable(required) })).said).toEqual([
-    'kept, because job has changed it',
+    'kept, because job has imported or edited it',
   ]);
   const { said } = await store.import({ 'a.csv': exported.replace('Old', 'Mine').replace('500', '600') });
   expect(store.plans.P).toMatchObject({

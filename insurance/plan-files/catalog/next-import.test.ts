@@ -209,6 +209,34 @@ test('N/A among deductibles with an uncovered half does not stop an import that 
   expect(plans.map(({ planCostShares }) => planCostShares.deductible)).toEqual([500, 100]);
 });
 
+test.each([
+  ['outOfPocketLimit / out-of-network outOfPocketLimit'],
+  ['outOfPocketLimit / familyOutOfPocketLimit'],
+])(
+  'the second half of "$7,000 / Not Covered" is blank if its column is given or saved as %s',
+  async (meaning) => {
+    const csv = 'ID,Ded,Cap\nA,5,"$7,000 / Not Covered"';
+    const given = [...defaults, ...toCorrections({ Cap: meaning })];
+    const named = await convertCatalog(csv, { given, isAccepted: true });
+    const saved = await convertCatalog(csv, { saved: addSaved([], named.reviews[0]) });
+    for (const { plans, said } of [named, saved]) {
+      expect(said).toEqual([expect.stringContaining('defaults')]);
+      expect(plans[0].planCostShares).toMatchObject({ outOfPocketLimit: 7000 });
+      expect(Object.keys(plans[0].planCostShares)).not.toContain('otherTiers');
+    }
+  },
+);
+
+test('an uncovered half of an out-of-pocket maximum changes no proposal, and stays unreadable under one', async () => {
+  const toSheet = (...limits) =>
+    ['ID,Ded,OOP Max In/Out', ...limits.map((each, at) => `P${at},5,${each}`)].join('\n');
+  const uncovered = '$7000 / Not Covered';
+  const { reviews } = await convertCatalog(toSheet(uncovered), choices);
+  expect(reviews[0].columns[2].meaning).toStartWith('custom ');
+  const { said } = await convertCatalog(toSheet(uncovered, '$7000 / $9000', '$6000 / $8000'), choices);
+  expect(said).toContainEqual(expect.stringContaining('"$7000 / Not Covered" is not in a recognized format'));
+});
+
 test('a key that has lost a column stops the import until either answer is given', async () => {
   const read = await saveColumns('Contract ID,Plan ID,Ded\nH1,001,5', {
     'Contract ID': 'plan',
@@ -222,6 +250,23 @@ test('a key that has lost a column stops the import until either answer is given
     'example.com:H1_001:2027',
     'example.com:001:2027',
   ]);
+});
+
+test.each([
+  [
+    'ID,Ded,Type,Plan Name,PCP\nA,5,HMO,Elm,$5',
+    'ID,Ded,Type,Plan Name,Primary Care\nA,5,HMO,Elm,$5',
+    undefined,
+  ],
+  ['ID,Ded,Type,PCP,ER\nA,5,HMO,$5,$9', 'ID,Ded,Type,Primary Care\nA,5,HMO,$5', '"ER"'],
+  [
+    'ID,Ded,Type,ER Copay,ER Coinsurance\nA,5,HMO,$5,20%',
+    'ID,Ded,Type,Emergency Copay\nA,5,HMO,$5',
+    '"ER Copay" and "ER Coinsurance"',
+  ],
+])('a column is called gone only if no new one has its meaning (case %#)', async (first, next, names) => {
+  const { warnings } = await (await saveColumns(first, {}))(next);
+  expect(/no longer has (.*?)\. /.exec(warnings.join())?.[1]).toBe(names);
 });
 
 test('a key under another recognized header raises no question', async () => {

@@ -68,6 +68,7 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
     own.map(({ header, title }) => ({ header, meaning: title })),
   );
   settle('layout', earlier);
+  const chosen = new Set(meanings.keys());
   const proposed = meanings.size < headers.size ? proposeMeanings(sheet, new Map(meanings)) : undefined;
   settle(
     'values',
@@ -81,20 +82,21 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
   const keys = orderKeys(ofColumns.filter(isKey), earlier.filter(isKey));
   const corrections = [...keys, ...ofColumns.filter((each) => !keys.includes(each)), ...ofValues];
   const savedHeaders = new Set(earlier.map(({ header }) => header));
+  const added = ofColumns.filter(({ header }) => !savedHeaders.has(header));
   const givenHeaders = new Set(given.filter(isKey).map(({ header }) => toPlain(header)));
   const isKeyGiven = keys.length > 0 && keys.every(({ header }) => givenHeaders.has(toPlain(header)));
   const isKeyShorter = keys.length < earlier.filter(isKey).length;
   return {
-    corrected: new CorrectedSheet(sheet, corrections),
+    corrected: new CorrectedSheet(sheet, corrections, chosen),
     meanings,
     origins,
     usesSaved: exact !== undefined,
     gone,
-    added: new Set([...headers.values()].filter((header) => !savedHeaders.has(header))),
+    added: new Set(added.map(({ header }) => header)),
     hasLostKey: isKeyShorter && !isKeyGiven && gone.some((column) => column.corrections.some(isKey)),
     warnings: [
       ...(similar ? [headersChanged] : []),
-      ...describeGone(gone),
+      ...describeGone(gone, added),
       ...(exact || similar || isExport ? [] : describeUnused(saved, titles)),
       ...(proposed?.warnings ?? []),
     ],
@@ -104,11 +106,15 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
 const headersChanged =
   'The headers differ from the saved ones, so the columns need to be accepted again. Those that remain keep their saved meanings, and the defaults stay.';
 
-function describeGone(gone: readonly GoneColumn[]): string[] {
-  if (gone.length === 0) return [];
+/** Names the missing columns, unless as many new ones have their meaning. */
+function describeGone(gone: readonly GoneColumn[], added: readonly Correction[]): string[] {
+  const countWith = (meaning: string, columns: readonly { readonly meaning: string }[]) =>
+    columns.filter((column) => column.meaning === meaning).length;
+  const lost = gone.filter(({ meaning }) => countWith(meaning, added) < countWith(meaning, gone));
+  if (lost.length === 0) return [];
   const names = listNames(
-    gone.map(({ name }) => name),
-    gone.length,
+    lost.map(({ name }) => name),
+    lost.length,
   );
   return [`The sheet no longer has ${names}. Stored values that have no column stay as they are.`];
 }

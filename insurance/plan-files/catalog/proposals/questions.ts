@@ -27,11 +27,9 @@ import { isReadable, listFilled, most } from './values.ts';
 const requiredValues = { planYear: 'year', planType: 'type', deductible: 'deductible' };
 
 export function listQuestions(settled: SettledSheet): Question[] {
-  const { corrected, origins } = settled;
-  const { sources, sheet } = corrected;
+  const { corrected } = settled;
+  const { sources, sheet, chosen } = corrected;
   if (sources.length === 0 || sheet.rows.length === 0) return [];
-  // A person has stated or saved the meanings of these headers. The others are only proposed.
-  const chosen = new Set([...origins].flatMap(([header, origin]) => (origin === 'values' ? [] : header)));
   const aboutLostKey = askAboutLostKey(settled);
   const questions = [
     ...(aboutLostKey.some(({ answers }) => answers.length > 0) ? [] : askAboutKey(corrected, chosen)),
