@@ -38,7 +38,7 @@ test('a table replaces only plans that the same account has changed', async () =
   const other = await token({ org, subject: 'somebody-else' });
   const plan = `${org}:P:2025`;
   expect((await dev(['import', file, '--replace'], other)).errors).toContain(
-    `=1+1 (${plan}): kept, because developer has changed it.`,
+    `=1+1 (${plan}): kept, because developer has imported or edited it.`,
   );
   expect((await dev(['import', file, '--dry-run'])).output).toContain(
     `changed  ${plan}  =1+1\n  X-ray: $30 copay after deductible → $35 copay after deductible\n`,

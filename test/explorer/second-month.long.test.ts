@@ -169,6 +169,28 @@ test('if the stored plans cannot be listed, the review goes on and says so', asy
   expect(await warnings.textContent()).toContain('Stored plans that the sheet lacks could not be listed.');
 });
 
+test('a price that has become unreadable is kept while its row is applied, and a row that has slipped is held up', async () => {
+  const thirdMonth = secondMonth
+    .replace('Alder 2,Elm Health,PPO,2027,$500,$20,$45', 'Alder 2,Elm Health,PPO,2027,$500,$25,$45 or more')
+    .replace(
+      'Alder 3,Elm Health,PPO,2027,$500,$20,$45,80% coinsurance,',
+      'Alder 3,Elm Health,PPO,2027,$500,$25,$45,',
+    );
+  await choose({ 'plans.csv': thirdMonth });
+  await heading('1 plan would change, 1 plan is held up');
+  const cells = await page.getByRole('region', { name: '2 cells could not be used' }).textContent();
+  expect(cells).toContain('(plan A2). The stored value is kept.');
+  expect(cells).toContain('"North" is the stored value of "Office", so the row may have slipped');
+  expect(await warnings.textContent()).toContain('the rest of the row is applied: A2.');
+  await button('Apply to 1 plan').click();
+  await heading('1 plan saved');
+  expect(await readPrices(2)).toMatchObject({
+    'primary-care': '$25 copay',
+    specialist: '$45 copay after deductible',
+  });
+  expect(await readPrices(3)).toMatchObject({ 'primary-care': '$20 copay' });
+});
+
 test('a plan’s type can be read from its name', async () => {
   await choose({ 'other.csv': 'ID,Name,Year,Deductible\nB1,Birch HMO 500,2027,$500' });
   await page.locator('tr', { hasText: 'Birch HMO' }).getByText('Also read as').click();

@@ -166,13 +166,15 @@ function askWhoPays(
   if (high.length === 0 || open.every(({ shares }) => shares.length === 0)) return [];
   const headers = listHeaders(open);
   const example = high.find((share) => share < 1) ?? 1;
+  // The high percentages may all be in a column that is already settled.
+  const evidence = describeHighShares(corrected, open) ?? describeHighShares(corrected, unlabeled);
   // Bare numbers beside percentages are copays, and must stay so.
   const ofMember = changeTargets(corrected, open, ({ target, bare }) => ({
     share: target.share ?? (bare.length > 0 ? 'fractions' : 'coinsurance'),
   }));
   return [
     {
-      text: `Who pays the percentages in ${listNames(headers)}? If the plan pays ${writePercent(example)}, the member's coinsurance is ${writePercent(1 - example)}. ${describeHighShares(corrected, open) ?? describeHighShares(corrected, unlabeled)} The answer applies to every row, so if only some percentages are the plan's share, correct them in the sheet.`,
+      text: `Who pays the percentages in ${listNames(headers)}? ${evidence} If the plan pays ${writePercent(example)}, the member's coinsurance is ${writePercent(1 - example)}. The answer applies to every row, so if only some percentages are the plan's share, correct them in the sheet.`,
       headers,
       answers: [
         toAnswer(corrected, open, 'The plan pays them', 'plan pays'),
