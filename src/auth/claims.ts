@@ -170,7 +170,7 @@ function isControl(character: string): boolean {
  */
 function readScopes(payload: JWTPayload, rules: AccessRules): ReadonlySet<string> {
   const { grants, addsPermissions, rolesClaim } = rules;
-  // Some issuers send a single role as a string. In a claim that the operator has not named, a string may mean anything.
+  // Some issuers send a single role as a string. In the default claims, a string may mean anything.
   const roles = rolesClaim === undefined ? payload['roles'] : [payload[rolesClaim]].flat();
   const withGrants = (scopes: readonly string[]) => [
     ...scopes,

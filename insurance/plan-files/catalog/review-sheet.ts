@@ -171,7 +171,7 @@ function takeSamples(corrected: CorrectedSheet, column: SheetColumn, sources: re
   return { header: column.header, values, unreadableCells };
 }
 
-/** Lists the values of a column. Cells with a superscript or struck-out part count apart from others with their text. */
+/** Lists a column's values. Cells with a superscript or struck-out part count apart from others with their text. */
 function listValues({ rows }: CatalogSheet, { at, values }: SheetColumn): SheetValue[] {
   const marked = groupBy(rows.map(({ cells }) => cells[at] ?? '').filter(isMarked), textOf);
   return [...values].flatMap(([text, value]) => {
