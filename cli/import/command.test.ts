@@ -472,7 +472,7 @@ test('a repair does not count as a change by somebody else', async () => {
   expect(await run(prices('$35', '$90'), '--replace')).toMatchObject({ code: 0 });
   await changeAs('ann', prices('$31', '$90'));
   await changeAs('repair', prices('$31', '$95'));
-  expect((await run(prices('$35', '$90'), '--replace')).output).toContain('ann has changed it');
+  expect((await run(prices('$35', '$90'), '--replace')).output).toContain('ann has imported or edited it');
 });
 
 test('names a revision that was damaged, and a plan that was deleted after the export', async () => {

@@ -95,9 +95,9 @@ const hasValue = (column: Column, plan: Plan): boolean =>
 const isPlanAmount = ({ name, column }: Edit): boolean =>
   column.kind === 'amount' && !name.startsWith('service ');
 
-function findSignOfSlip(given: CatalogRow, stored: Plan, edit: Edit): string | undefined {
+function findSignOfSlip({ sheet, row }: CatalogRow, stored: Plan, edit: Edit): string | undefined {
   if (edit.change.kind === 'blank' && isPlanAmount(edit)) return 'has no value beside an unreadable cell';
-  const origin = edit.change.kind === 'unreadable' ? findOrigin(given, edit.name, stored) : undefined;
+  const origin = edit.change.kind === 'unreadable' ? findOrigin(sheet, row, edit.name, stored) : undefined;
   return origin && `is the stored value of ${quote(origin.column.header)}`;
 }
 

@@ -3,15 +3,20 @@ import type { Plan } from '../../../src/plan/types.ts';
 import { type Cell, textOf } from '../../sheets/row.ts';
 import { isEmpty } from './cells.ts';
 import { compareCell } from './compare-cell.ts';
-import type { Source } from './corrected-sheet.ts';
-import type { CatalogRow } from './edit-plan.ts';
+import type { CorrectedSheet, Source } from './corrected-sheet.ts';
+import type { SheetRow } from './sheet.ts';
 
 /**
  * Returns the neighboring column whose stored value a cell has; undefined if there is none.
  *
  * @param name the standard header of the value that the cell should have
  */
-export function findOrigin({ sheet, row }: CatalogRow, name: string, stored: Plan): Source | undefined {
+export function findOrigin(
+  sheet: CorrectedSheet,
+  row: SheetRow,
+  name: string,
+  stored: Plan,
+): Source | undefined {
   const isStored = (cell: Cell, { target, convert }: Source) => {
     const column = sheet.columns.get(target.name);
     const part = convert(cell);
