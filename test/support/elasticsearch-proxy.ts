@@ -27,22 +27,77 @@ export function limitBulks(maxBytes: number, status: number): FailingProxy {
 
 /** Forwards requests, except bulk items of this plan, which fail as with a missing shard. */
 export function failPlan(plan: string): FailingProxy {
-  return startProxy(async (body, forward) => {
-    const steps = listSteps(body);
-    const isFailing = steps.map(({ routing }) => routing === plan);
+  return startProxy(failSteps(({ routing }) => routing === plan));
+}
+
+/** Returns the response to a disturbed request; undefined to forward it. `line` is like `POST /_bulk`. */
+export type Disturbance = (
+  body: Buffer,
+  forward: (body: Buffer) => Promise<Response>,
+  line: string,
+) => Promise<Response | undefined>;
+
+/** Results of a bulk's item, by the documentation of Elasticsearch's bulk API. */
+export const stepFailures = {
+  missingShard: {
+    status: 503,
+    error: { type: 'unavailable_shards_exception', reason: 'primary shard is not active' },
+  },
+  fullQueue: { status: 429, error: { type: 'es_rejected_execution_exception', reason: 'too much' } },
+  badContent: { status: 400, error: { type: 'document_parsing_exception', reason: 'no good' } },
+};
+
+/** Fails the chosen items of bulks, and lets Elasticsearch execute the others. */
+export function failSteps(
+  isChosen: (step: Step) => boolean,
+  failure = stepFailures.missingShard,
+): Disturbance {
+  return async (body, forward, line) => {
+    const steps = line.endsWith('/_bulk') ? listSteps(body) : [];
+    const isFailing = steps.map(isChosen);
     if (!isFailing.includes(true)) return undefined;
     const remaining = steps.filter((_, i) => !isFailing[i]).map(({ lines }) => lines);
-    // By the documentation of Elasticsearch's bulk API.
     const { items } = (
       remaining.length > 0 ? await (await forward(Buffer.from(remaining.join('')))).json() : { items: [] }
     ) as {
       items: Item[];
     };
     const rest = items.values();
-    const error = { type: 'unavailable_shards_exception', reason: 'primary shard is not active' };
-    const merged = isFailing.map((fails) => (fails ? { index: { status: 503, error } } : rest.next().value));
+    const merged = steps.map(({ action }, i) => (isFailing[i] ? { [action]: failure } : rest.next().value));
     return respond(200, { items: merged }, true);
-  });
+  };
+}
+
+/** Answers the requests whose method and path match with 500. */
+export function failRequests(pattern: RegExp): Disturbance {
+  return async (_body, _forward, line) =>
+    pattern.test(line) ? respond(500, { error: 'not now' }, true) : undefined;
+}
+
+/** Lets `change` edit the answers to the requests whose method and path match. */
+export function changeAnswers(pattern: RegExp, change: (answer, line: string) => void): Disturbance {
+  return async (body, forward, line) => {
+    if (!pattern.test(line)) return undefined;
+    const response = await forward(body);
+    const answer = (await response.json()) as object;
+    change(answer, line);
+    return respond(response.status, answer, true);
+  };
+}
+
+/** Forwards all requests, except while `during` runs its work. */
+export function disturbOnDemand() {
+  let current: Disturbance | undefined;
+  const { url } = startProxy(async (...request) => current?.(...request), /^/);
+  async function during<Result>(disturbance: Disturbance, work: () => Promise<Result>): Promise<Result> {
+    current = disturbance;
+    try {
+      return await work();
+    } finally {
+      current = undefined;
+    }
+  }
+  return { url, during };
 }
 
 /** Delays all bulks and refreshes. */
@@ -98,12 +153,10 @@ export function failAliasChanges(): FailingProxy {
 
 /** Lets `change` edit the result of each search. */
 export function changeSearchResults(change: (result: unknown) => void): FailingProxy {
-  return startProxy(async (body, forward) => {
-    const response = await forward(body);
-    const result = (await response.json()) as object;
-    change(result);
-    return respond(response.status, result, true);
-  }, /\/_search$/);
+  return startProxy(
+    changeAnswers(/^/, (result) => change(result)),
+    /\/_search$/,
+  );
 }
 
 /** Records all searches. After `hold`, those that match wait until the function that it returns is called. */
@@ -123,14 +176,8 @@ export function holdSearches(pattern: RegExp, paths = /\/_search$/) {
   return { url, searches, hold };
 }
 
-/**
- * @param disturb returns the response to a disturbed request; undefined to forward it
- * @param disturbed paths of these requests
- */
-function startProxy(
-  disturb: (body: Buffer, forward: (body: Buffer) => Promise<Response>) => Promise<Response | undefined>,
-  disturbed = /\/_bulk$/,
-): FailingProxy {
+/** @param disturbed paths of the requests that `disturb` gets */
+function startProxy(disturb: Disturbance, disturbed = /\/_bulk$/): FailingProxy {
   let failed = 0;
   let isFailing = true;
   const server = Bun.serve({
@@ -147,7 +194,7 @@ function startProxy(
         fetch(elasticsearch + pathname + search, { method, headers, ...(body.length > 0 && { body }) });
       const body = Buffer.from(await request.arrayBuffer());
       const isDisturbed = isFailing && disturbed.test(pathname);
-      const response = isDisturbed ? await disturb(body, forward) : undefined;
+      const response = isDisturbed ? await disturb(body, forward, `${method} ${pathname}`) : undefined;
       if (response === undefined) return forward(body);
       failed += 1;
       return response;
@@ -163,22 +210,28 @@ function startProxy(
   };
 }
 
-/** Splits a bulk into items. An item has one line for a removal, otherwise two. */
-function listSteps(body: Buffer): { readonly routing: string; readonly lines: string }[] {
+/** An item of a bulk request. It has one line for a removal, otherwise two. */
+interface Step {
+  readonly action: string;
+  readonly id: string;
+  readonly routing: string;
+  readonly lines: string;
+}
+
+function listSteps(body: Buffer): Step[] {
   const lines = body.toString().split('\n').slice(0, -1);
-  const steps: { routing: string; lines: string }[] = [];
+  const steps: Step[] = [];
   for (let i = 0; i < lines.length; i++) {
     const line = lines[i] ?? '';
     // By the documentation of Elasticsearch's bulk API.
-    const action = JSON.parse(line) as Readonly<Record<string, { readonly routing: string }>>;
-    const [[name = '', { routing } = { routing: '' }] = []] = Object.entries(action);
-    const source = name === 'delete' ? '' : `${lines[++i]}\n`;
-    steps.push({ routing, lines: `${line}\n${source}` });
+    const [[action, { _id: id, routing }]] = Object.entries(JSON.parse(line));
+    const source = action === 'delete' ? '' : `${lines[++i]}\n`;
+    steps.push({ action, id, routing, lines: `${line}\n${source}` });
   }
   return steps;
 }
 
-function respond(status: number, body: object, isElastic = false): Response {
+export function respond(status: number, body: object, isElastic = false): Response {
   const headers = {
     'content-type': 'application/json',
     ...(isElastic && { 'x-elastic-product': 'Elasticsearch' }),
