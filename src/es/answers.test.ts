@@ -1,9 +1,11 @@
 import { afterAll, expect, test } from 'bun:test';
-import { BulkOverloadError, encodeSteps, sendBulk } from './bulk.ts';
+import { BulkOverloadError, bulk, encodeSteps, sendBulk } from './bulk.ts';
 import { openSearch } from './client.ts';
 import { findSuggestions } from './lists/suggestions.ts';
 import { readHits } from './pages.ts';
+import { findDocuments, refresh } from './refresh.ts';
 import { PointInTimeGoneError, searchDocuments } from './search-documents.ts';
+import { readStored, scan } from './stored-documents.ts';
 
 /* Answers that only a cluster in trouble gives. */
 
@@ -73,6 +75,41 @@ test('a pattern that Lucene gives up on is the mistake of the client', async () 
   });
 });
 
+const oneOfThreeFailed = { _shards: { total: 3, successful: 2, failed: 1 } };
+
+test('a refresh fails if one shard of three has failed', async () => {
+  answer = { status: 200, body: oneOfThreeFailed };
+  await expect(refresh(search, 'any')).rejects.toThrow('failed on a shard');
+});
+
+test.each([
+  ['one shard of three has failed', oneOfThreeFailed],
+  ['its search has timed out', { timed_out: true }],
+])("a repair does not take some of a plan's documents for all if %s", async (_, trouble) => {
+  answer = { status: 200, body: { ...found, ...trouble } };
+  await expect(findDocuments(search, 'any', ['plan'])).rejects.toThrow('failed on a shard');
+});
+
+test.each([
+  ['one shard of three has failed', oneOfThreeFailed],
+  ['a page has timed out', { timed_out: true }],
+])('a scan for a backup or an audit fails after its first page if %s', async (_, trouble) => {
+  answer = { status: 200, body: { ...found, hits: { hits: [{ _id: 'a' }], total: { value: 2 } } } };
+  const pages = scan(search, 'any', { match_all: {} }, []);
+  await pages.next();
+  answer = { status: 200, body: { ...found, ...trouble } };
+  await expect(pages.next()).rejects.toMatchObject({ code: 'unavailable' });
+});
+
+test('one document of three that cannot be read is not taken for a missing one', async () => {
+  answer = {
+    status: 200,
+    body: { docs: [{ found: true }, { error: { reason: 'no shard' } }, { found: true }] },
+  };
+  const places = ['a', 'b', 'c'].map((id) => ({ id, routing: id }));
+  await expect(readStored(search, 'any', places)).rejects.toMatchObject({ code: 'unavailable' });
+});
+
 const item = (index: object) => ({ items: [{ index }] });
 
 test.each<[string, number, object, boolean]>([
@@ -96,4 +133,26 @@ test.each<[string, number, object, boolean]>([
   const [step] = await sendBulk({ search }, [steps]);
   if (step?.result !== 'unfinished') throw new Error(`the step is ${step?.result}`);
   expect(step.error instanceof BulkOverloadError).toBe(isOverload);
+});
+
+test('each document of a bulk has its own result, and one that is unfinished fails the whole', async () => {
+  const items = [
+    { status: 201, forced_refresh: true },
+    { status: 400, error: { type: 'document_parsing_exception', reason: 'no good' } },
+    { status: 503, error: { type: 'unavailable_shards_exception', reason: 'not now' } },
+    { status: 409, error: { reason: 'version conflict, current version [7] is higher' } },
+    { status: 200 },
+  ];
+  answer = { status: 200, body: { items: items.map((index) => ({ index })) } };
+  const steps = items.map((_, at) => {
+    return { action: 'index', index: 'any', id: `${at}`, routing: 'a', version: '1', source: '{}' } as const;
+  });
+  expect(await sendBulk({ search }, [encodeSteps(steps.slice(0, 2)), encodeSteps(steps.slice(2))])).toEqual([
+    { result: 'done', isVisible: true },
+    { result: 'rejected', reason: expect.stringContaining('no good') },
+    { result: 'unfinished', error: expect.any(Error) },
+    { result: 'conflict', version: 7 },
+    { result: 'done', isVisible: false },
+  ]);
+  await expect(bulk({ search }, steps)).rejects.toThrow('not now');
 });
