@@ -56,6 +56,9 @@ test('a JSON import says which fields it removes, and its undo brings them back'
   expect(preview.output).toContain('Custom field costCenter: "0815" → removed');
   const { errors } = await run('import', 'plans.ndjson', '--replace');
   expect(errors).toContain(`${objectId} loses ${Object.keys(everyKind).length} custom fields.`);
-  expect(await run('undo', /undo (\S+)\.$/m.exec(errors)[1], '--write')).toMatchObject({ code: 0 });
+  const [, changeSet] = /undo (\S+)\.$/m.exec(errors);
+  expect((await run('undo', changeSet)).output).toContain('To undo it, add --write.');
+  expect(await read()).not.toHaveProperty('custom');
+  expect(await run('undo', changeSet, '--write')).toMatchObject({ code: 0 });
   expect(await read()).toEqual(before);
 });

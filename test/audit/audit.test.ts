@@ -1,10 +1,12 @@
 import { beforeAll, describe, expect, test } from 'bun:test';
 import type { Finding } from '../../src/maintenance/audit/finding.ts';
+import { requestRepairs } from '../../src/store/indexing/repair.ts';
 import type { Ran } from '../support/command.ts';
 import {
   type Document,
   findRouting,
   readDocument,
+  rejectIndexContent,
   removeDocument,
   writeDocument,
 } from '../support/indices.ts';
@@ -174,6 +176,26 @@ test('audit --repair leaves no differences', async () => {
   const { code, lines } = await planbase.run('audit', '--repair', '--history');
   expect({ code, last: lines.at(-1) }).toEqual({ code: 0, last: 'No differences.' });
   await planbase.untilAtRest();
+});
+
+test('the repair of a plan removes a copy of its document from another shard', async () => {
+  const { plan, id, service } = await write();
+  await put({ ...service, routing: await findRouting(names.plans, id, false) });
+  await requestRepairs(redis.store, [id]);
+  await planbase.untilState(plan, 'searchable');
+  expect(await planbase.readDocuments(id)).toEqual(listIds(plan));
+});
+
+// It comes last, because its plan stays failed.
+test('audit --repair exits with 1 if the index rejects the repair', async () => {
+  const { service } = await write();
+  await removeDocument(names.plans, service);
+  await rejectIndexContent(await planbase.index());
+  const { code, lines } = await planbase.run('audit', '--repair');
+  expect({ code, last: lines.at(-1) }).toEqual({
+    code: 1,
+    last: expect.stringContaining('repair failed: 1'),
+  });
 });
 
 function sorted(findings: readonly Finding[]): readonly Finding[] {

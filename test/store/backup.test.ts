@@ -17,19 +17,23 @@ import { writeToStore } from '../../src/maintenance/backup/restore.ts';
 import { findUnknown } from '../../src/maintenance/backup/unknown-records.ts';
 import { Names } from '../../src/names.ts';
 import { listNodes } from '../../src/plan/document/tree.ts';
-import { beginRestore, finishRestore } from '../../src/store/backup.ts';
+import { beginRestore, finishRestore, readIdempotencyKeys } from '../../src/store/backup.ts';
+import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
-import { listDeadLetters } from '../../src/store/dead-letters.ts';
+import { listDeadLetters, storeDeadLetter } from '../../src/store/dead-letters.ts';
 import { readDrugLists, readDrugNames, writeDrugLists, writeDrugNames } from '../../src/store/drugs.ts';
+import { readGap } from '../../src/store/history-gap.ts';
 import { identifyStore, readBirth } from '../../src/store/identity.ts';
 import { takeLease, trim } from '../../src/store/indexing/changes.ts';
+import { readKnown } from '../../src/store/indexing/index-loss.ts';
+import { readDeclaration, writeDeclaration } from '../../src/store/markets.ts';
 import { readPlan as readStored } from '../../src/store/reads.ts';
 import { upgradeStore } from '../../src/store/upgrade.ts';
 import { makeFolder } from '../support/at-end.ts';
-import { type Plan, planNumber } from '../support/plans.ts';
+import { type Plan, planNumber, unique } from '../support/plans.ts';
 import { freePort } from '../support/redis.ts';
 import { markRevisions, readStream } from '../support/store.ts';
-import { everyone, startStore } from './own-store.ts';
+import { everyone, request, startStore } from './own-store.ts';
 
 const { redis, store, send, replace, remove, relayAll, create, transact } = await startStore();
 
@@ -122,6 +126,53 @@ test('a backup during writes has the state at its end', async () => {
   expect(await readStream(copy)).toEqual(await readStream(store));
 });
 
+// A plan that is edited leaves its place among the old ones, so only its change can bring it into the backup.
+test.each([1, 2, 3, 4])('a backup has an old plan that is edited after page %d', async (page) => {
+  const plans = ['a', 'b', 'c'].map(planNumber);
+  for (const plan of plans) await create(plan.objectId, text(plan));
+  await remove(plans[2].objectId);
+  await trimAll();
+  let pages = 0;
+  const records = await read(async () => {
+    pages += 1;
+    // This makes a page of changes before the plans are read.
+    if (pages === 1) await create(plans[2].objectId, text(plans[2]));
+    if (pages !== page) return;
+    for (const plan of plans) await replace(plan.objectId, text({ ...plan, planType: 'edited' }));
+  });
+  await write(records);
+  await finishRestore(copy);
+  expect(await contents(copy)).toEqual(await contents(store));
+});
+
+test('a restored store replays the writes that the backup has, and no later one', async () => {
+  const requestOf = (key: string) => {
+    const plan = planNumber(key);
+    const idempotency = { key, fingerprint: 'f', owner: 'o' };
+    return request(plan.objectId, { operation: 'create', ...text(plan), idempotency });
+  };
+  for (const key of ['older', 'newest']) await commit(store, requestOf(key), 5_000);
+  const records = await read();
+  await commit(store, requestOf('later'), 5_000);
+  const position = records.findLast(({ kind }) => kind === 'change').revision;
+  const keys = (await Array.fromAsync(readIdempotencyKeys(store, position))).flat();
+  expect(keys).toHaveLength(2);
+
+  await write(records);
+  await finishRestore(copy);
+  const isReplayed = async (key: string) => (await commit(copy, requestOf(key), 5_000)).replayed === true;
+  expect(await Promise.all(['older', 'newest', 'later'].map(isReplayed))).toEqual([true, true, false]);
+});
+
+test('a backup fails if changes are trimmed before it has read them', async () => {
+  await create('first');
+  const writeAndTrim = async () => {
+    for (const plan of ['a', 'b']) await replace(plan, { body: JSON.stringify(unique()) });
+    await trimAll();
+  };
+  await expect(read(writeAndTrim)).rejects.toThrow('trimmed from the stream before they were read');
+});
+
 test('a restore keeps the links of changes, and invents none', async () => {
   const plan = planNumber('1');
   const base = Number(await create(plan.objectId, text(plan)));
@@ -148,6 +199,27 @@ test('drug lists and names are restored', async () => {
   expect(restored).toEqual([JSON.stringify(lists), JSON.stringify(drugNames)]);
 });
 
+test("a restore has every organization's declarations, and every page of dead letters", async () => {
+  const markets = ['a', 'b', 'c'].flatMap((org) =>
+    ['OK', 'TX'].map((state) => ({ org, state, planYear: 2027 })),
+  );
+  for (const market of markets)
+    await writeDeclaration(store, market, { optionalPlans: [market.org, market.state] });
+  const bounds = { deadLetters: 1_000, deadLetterBytes: 1_000_000 };
+  for (let id = 0; id < 201; id++) await storeDeadLetter(store, { id: `${id}`, queue: 'search' }, {}, bounds);
+  await write(await read());
+  await finishRestore(copy);
+  const describe = async (of: Store) => ({
+    declared: await Promise.all(
+      markets.map(async (market) => (await readDeclaration(of, market)).optionalPlans),
+    ),
+    letters: (await listDeadLetters(of, undefined, '0', 1_000)).map(({ id }) => id),
+  });
+  expect(await describe(copy)).toEqual(await describe(store));
+  // Declarations are data, even without a plan.
+  expect(await write([])).toBe('data');
+});
+
 test('an interrupted restore can only be continued, and blocks the store', async () => {
   await writePlans();
   const records = await read();
@@ -159,6 +231,15 @@ test('an interrupted restore can only be continued, and blocks the store', async
   await finishRestore(copy);
   expect(await contents(copy)).toEqual(await contents(store));
   expect(await write(records)).toBe('data');
+});
+
+test('a restored store gives its whole stream to the history, and assumes that the history has a gap', async () => {
+  await write(await read());
+  await finishRestore(copy);
+  expect({ restores: (await readKnown(copy)).restores, gap: await readGap(copy) }).toEqual({
+    restores: true,
+    gap: expect.any(Number),
+  });
 });
 
 test('a plan is in the backup although its change in the stream is damaged', async () => {

@@ -9,12 +9,15 @@ import {
   type StoredMessage,
   storeDeadLetter,
 } from '../../src/store/dead-letters.ts';
+import { readGap } from '../../src/store/history-gap.ts';
 import { lossesIn, readPipeline } from '../../src/store/indexing/pipeline.ts';
 import { failPlan } from '../../src/store/indexing/projection.ts';
+import { runInProcess, saying } from '../support/command-in-process.ts';
+import { freePort } from '../support/ports.ts';
 import { claim, pendingRevisions, rejectRevision } from '../support/store.ts';
 import { startStore } from './own-store.ts';
 
-const { store, create, read, state } = await startStore();
+const { redis, store, create, read, state } = await startStore();
 
 const wide = { deadLetters: 100, deadLetterBytes: 1_000_000 };
 const message: StoredMessage = { headers: {}, encoding: 'utf-8', content: '{}' };
@@ -122,6 +125,8 @@ test('dropping a dead letter abandons its revision; losing the queue retries it'
   await lossesIn(store).note('history.retry.1000');
   expect(await pendingRevisions(store)).toEqual([second]);
   expect((await readPipeline(store)).history.failed).toBe(0);
+  // Readers of the history are warned that it lacks the abandoned revision.
+  expect(await readGap(store)).toBeNumber();
 });
 
 test('a failed plan is pending again after a loss of its queue', async () => {
@@ -135,4 +140,26 @@ test('a failed plan is pending again after a loss of its queue', async () => {
   await losses.note('search.dead');
   expect(await state('p')).toBe('pending');
   expect(Object.keys(await losses.read()).toSorted()).toEqual(['history.dead', 'search', 'search.dead']);
+});
+
+test('the command redrives and drops only the letters that it is given, and says which it could not', async () => {
+  const settings = { REDIS_URL: redis.url, ELASTICSEARCH_URLS: `http://127.0.0.1:${freePort()}` };
+  const run = (...args: string[]) => runInProcess(['dead-letters', ...args], settings);
+  await put(1, { plan: 'first' });
+  await put(2);
+  await put(3, { plan: 'third' });
+  await put(4, { plan: 'fourth', queue: 'history', revision: '7' });
+  await put(5, { plan: 'fifth' });
+  expect((await run('drop', '--all')).code).toBe(2);
+  expect((await run('drop', readId(1), readId(2))).code).toBe(2);
+  expect((await run('show', readId(1))).code).toBe(0);
+  expect(await run('redrive', readId(2))).toEqual(saying(1, 'can only be dropped'));
+  expect(await ids()).toHaveLength(5);
+
+  expect((await run('drop', readId(3))).code).toBe(0);
+  expect(await run('drop', readId(3))).toEqual(saying(1, 'no dead letter'));
+  expect((await run('redrive', readId(5))).code).toBe(0);
+  expect(await run('redrive', '--all', '--queue', 'search')).toEqual(saying(0, 'sent again: 1'));
+  expect(await ids()).toEqual([readId(2), readId(4)]);
+  expect((await claim(store, 10, 60_000)).plans.toSorted()).toEqual(['fifth', 'first']);
 });

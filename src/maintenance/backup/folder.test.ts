@@ -12,6 +12,7 @@ import {
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { makeFolder } from '../../../test/support/at-end.ts';
 import { isIntact, readManifest, readRecords, verifyFiles, writeManifest, writeRecords } from './folder.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'planbase-backup-'));
@@ -86,4 +87,25 @@ test('a file that cannot be read is not taken for a damaged one, which a backup 
   // Even root cannot read a folder as a file.
   mkdirSync(path);
   await expect(isIntact(folder, file, signal)).rejects.toThrow('EISDIR');
+});
+
+test('one file of three that is damaged is reported, and one that is missing keeps the former backup', async () => {
+  const own = makeFolder();
+  const writeFile = (number: number) => writeRecords(own, `history-${number}.jsonl.gz`, pages([number]));
+  const files = [await writeFile(1), await writeFile(2), await writeFile(3)];
+  const of = { store: 's', prefix: 'p', born: '1', position: 2, at: '2026-01-02T03:04:05Z' };
+  const former = await writeManifest(own, { ...of, files });
+
+  const newer = [await writeFile(4), await writeFile(5), await writeFile(6)];
+  rmSync(join(own, newer[1].name));
+  await expect(writeManifest(own, { ...of, files: newer })).rejects.toThrow('history-5.jsonl.gz was removed');
+  // A folder of this name makes the new manifest fail, as a full disk would.
+  mkdirSync(join(own, 'manifest.json.new'));
+  await expect(writeManifest(own, { ...of, files: [newer[0]] })).rejects.toThrow('EISDIR');
+  expect(await readManifest(own)).toEqual(former);
+  await verifyFiles(own, former, signal);
+
+  const path = join(own, files[1].name);
+  writeFileSync(path, readFileSync(path).reverse());
+  await expect(verifyFiles(own, former, signal)).rejects.toThrow(': history-2.jsonl.gz. Use another backup.');
 });

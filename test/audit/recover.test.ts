@@ -1,0 +1,129 @@
+/** `recover` overwrites plans. test/operations/losses.long.test.ts also runs it beside Planbase's processes. */
+import { expect, test } from 'bun:test';
+import { changedMeanwhile, writeBack } from '../../src/maintenance/backup/recover.ts';
+import { readBounds } from '../../src/maintenance/losses/survey.ts';
+import { countLostPlans } from '../../src/maintenance/losses/watch.ts';
+import { readHead } from '../../src/store/feed/exports.ts';
+import { noteGap } from '../../src/store/history-gap.ts';
+import { saying } from '../support/command-in-process.ts';
+import { planNamed, startEngines } from '../support/own-engines.ts';
+import { takeSnapshot } from '../support/redis.ts';
+import { countCalls } from '../support/redis-stats.ts';
+import { until } from '../support/until.ts';
+
+const plans = ['a', 'b', 'c'].map((id) => planNamed(id));
+const [a, b, c] = plans;
+const withCosts = (plan, costs) => ({ ...plan, planCostShares: { ...plan.planCostShares, ...costs } });
+const edit = (plan) => withCosts(plan, { deductible: 1 });
+
+/** Starts a store with the three plans. Redis then loses the writes of `work`, which the history keeps. */
+async function startAndLose(work) {
+  const engines = await startEngines();
+  await engines.putAll(plans);
+  await engines.storeHistory();
+  const comeBack = await takeSnapshot(engines.redis);
+  await work(engines);
+  await engines.storeHistory();
+  await comeBack();
+  return {
+    ...engines,
+    readAll: () => Promise.all(plans.map(({ objectId }) => engines.read(objectId))),
+    /** Runs the command, which first needs all changes in the history. */
+    async recover(...options) {
+      await engines.storeHistory();
+      return engines.run('recover', ...options);
+    },
+  };
+}
+
+test('lists lost writes without a change, and writes back all but the one that somebody has followed', async () => {
+  const engines = await startAndLose(({ putAll }) => putAll(plans.map(edit)));
+  const { store, put, storeHistory, recover, readAll } = engines;
+  const later = withCosts(b, { copay: 2 });
+  const head = await put(later);
+  await storeHistory();
+  // This is the count behind the alert.
+  expect(await countLostPlans(engines, await readBounds(engines), new AbortController().signal)).toBe(3);
+  expect(await recover()).toEqual(saying(1, 'Lost plans: 2.'));
+  expect((await recover('--write', '--accept')).code).toBe(2);
+  expect(Number(await readHead(store))).toBe(head);
+
+  expect(await recover('--write')).toEqual(saying(1, 'Lost writes that others have followed: 1.'));
+  expect(await readAll()).toEqual([edit(a), later, edit(c)]);
+  expect(await recover('--plan', 'b', '--write')).toEqual(saying(0, 'Nothing of b is lost.'));
+  expect(await readAll()).toEqual([edit(a), edit(later), edit(c)]);
+});
+
+test('--plan settles only that plan, and --accept changes no value', async () => {
+  const { recover, readAll } = await startAndLose(({ putAll }) => putAll(plans.map(edit)));
+  expect(await recover('--plan', 'b', '--accept')).toEqual(saying(0, 'Accepted losses: 1'));
+  expect(await recover('--plan', 'c', '--write')).toEqual(saying(0, 'written as'));
+  expect(await readAll()).toEqual([a, b, edit(c)]);
+  expect(await recover()).toEqual(saying(1, 'Lost plans: 1.'));
+});
+
+test('reports the one write that the store refuses, and writes the others', async () => {
+  const { planCostShares } = planNamed('other');
+  const { put, recover, readAll } = await startAndLose(({ putAll }) =>
+    putAll([edit(a), { ...b, planCostShares }, edit(c)]),
+  );
+  await put(planNamed('other'));
+  const written = await recover('--write');
+  expect(written).toEqual(saying(1, 'Rejected: 1'));
+  expect(written.said).toMatch(/^b .*: rejected, other plans use its objectIds/m);
+  expect(await readAll()).toEqual([edit(a), b, edit(c)]);
+});
+
+test('creates a lost plan again, but deletes none, and brings none back that somebody has deleted since', async () => {
+  const created = planNamed('created');
+  const { remove, read, recover, readAll } = await startAndLose(async (engines) => {
+    await engines.putAll([created, edit(b)]);
+    await engines.remove('a');
+  });
+  await remove('b');
+  const written = await recover('--write');
+  expect(written).toEqual(saying(1, 'Lost deletions: 1.'));
+  expect([await read('created'), ...(await readAll())]).toEqual([created, a, undefined, c]);
+  await recover('--plan', 'a', '--write');
+  expect(await read('a')).toEqual(a);
+});
+
+test('does not create a plan whose deletion a gap in the history could hide, unless it is named', async () => {
+  const created = planNamed('created');
+  const { store, put, read, recover } = await startAndLose((engines) => engines.put(created));
+  const skipping = await put(edit(a));
+  // The time of a gap has only milliseconds.
+  await until('the write is in the past', 0, async () => Date.now() > skipping / 1_000 + 1);
+  await noteGap(store);
+  expect(await recover('--write')).toEqual(saying(1, 'Plans that may have been deleted on purpose: 1.'));
+  expect(await read('created')).toBeUndefined();
+  expect((await recover('--plan', 'created', '--write')).code).toBe(0);
+  expect(await read('created')).toEqual(created);
+});
+
+test('waits until the history has every change', async () => {
+  const { store, put, run, storeHistory } = await startAndLose(() => {});
+  await put(edit(b));
+  await store.redis.config('RESETSTAT');
+  let hasEnded = false;
+  const running = run('recover').finally(() => {
+    hasEnded = true;
+  });
+  await until(
+    'it has asked three times',
+    0,
+    async () => hasEnded || (await countCalls(store.redis, 'zcount')) > 2,
+  );
+  expect(hasEnded).toBe(false);
+  await storeHistory();
+  expect(await running).toEqual(saying(0, 'No plans are lost.'));
+});
+
+test('does not overwrite a plan that has changed since its loss was found', async () => {
+  const { store, put, read, readHistory } = await startAndLose((engines) => engines.put(edit(b)));
+  const [stored, document] = (await readHistory()).filter(({ plan }) => plan === 'b');
+  const later = withCosts(b, { copay: 2 });
+  await put(later);
+  expect(await writeBack(store, { document, stored: `${stored.revision}` })).toEqual(changedMeanwhile);
+  expect(await read('b')).toEqual(later);
+});
