@@ -33,6 +33,8 @@ const tokens: readonly (readonly [issuer: string, bearer: string, claims: Member
     { org: 'acme.com', scopes: both },
   ],
   ['Google', 'somebody who claims a listed address', { ...ann, email_verified: false }, unlisted],
+  ['Google', 'a listed address that nobody has verified', { ...ann, email_verified: undefined }, unlisted],
+  ['Google', 'a listed address whose verification is a text', { ...ann, email_verified: 'false' }, unlisted],
   ['Google', 'an unlisted colleague', { ...ann, email: 'bob@acme.com' }, unlisted],
   ['Google', 'a person of another company', { ...ann, hd: 'b.example', email: 'sam@b.example' }, unlisted],
   ['Okta', 'a person in a group', { aud: 'api://planbase', roles: both }, { scopes: both }],

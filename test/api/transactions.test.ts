@@ -198,4 +198,6 @@ test("a colleague's edit stops the whole undo, whose values only a reader may se
   expect(pointers(await transact([undo(created[0])]))).toEqual([409, '/writes/0/revision']);
   const headers = await authorize({ org, scope: 'plans:write' });
   expect((await transact(items.map(undo), { headers })).status).toBe(403);
+  const amongOthers = [put(newPlan()), undo(items[1]), put(newPlan())];
+  expect((await transact(amongOthers, { headers })).status).toBe(403);
 });

@@ -4,6 +4,7 @@ import { makeOrg } from '../search/own-org.ts';
 import { api, authorize, call } from '../support/planbase.ts';
 import { chunk, RawConnection } from '../support/raw-connection.ts';
 import { startApi } from '../support/role.ts';
+import { createPlans } from '../support/searchable.ts';
 import { openElastic, toLines } from './requests.ts';
 
 const { org, plan, headers } = await makeOrg();
@@ -227,6 +228,16 @@ test('a plan is found by its ID, but only by its organization', async () => {
     text: JSON.stringify(missing),
   });
   expect((await stranger.send('POST', '/_mget', { ids: [_id] })).body.docs).toEqual([missing]);
+});
+
+test('the names of custom fields are listed only for their organization', async () => {
+  const other = await makeOrg();
+  await createPlans([other.plan('oak', { custom: { secret: 1 } })], other.headers);
+  const listNames = async (caller) =>
+    Object.keys(
+      (await openElastic(caller).send('POST', '/plans/_field_caps', { fields: 'custom.*' })).body.fields,
+    );
+  expect([await listNames(other.headers), await listNames(headers)]).toEqual([['custom.secret'], []]);
 });
 
 test('thirty simultaneous searches are all answered', async () => {

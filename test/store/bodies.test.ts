@@ -33,3 +33,10 @@ test.each([
     );
   expect(await redis.keys(names.key('body:*'))).toHaveLength(keys);
 });
+
+test('the history gets the large body of a plan that is deleted first', async () => {
+  await create('p', { body: long('a') });
+  await remove('p');
+  const { found } = await claimRevisions(store, { revisions: 100, bytes: 1_000_000, claimMs: 60_000 });
+  expect(found.map(({ body }) => body)).toEqual([long('a'), undefined]);
+});

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'bun:test';
-import { trim } from '../../src/store/indexing/changes.ts';
+import { acknowledge, ensureGroup, readNew, trim } from '../../src/store/indexing/changes.ts';
 import { readPipeline } from '../../src/store/indexing/pipeline.ts';
 import { readPlan } from '../../src/store/reads.ts';
-import { markRevisions, pendingRevisions } from '../support/store.ts';
+import { markRevisions, pendingRevisions, readStream, rejectRevision } from '../support/store.ts';
 import { everyone, type Given, startStore } from './own-store.ts';
 
 const { store, send, remove, relayAll } = await startStore();
@@ -86,3 +86,22 @@ test('computes the size of the stream from its entries if necessary', async () =
   const [, , , change = '', , facts = ''] = newest?.[1] ?? [];
   expect(await streamBytes()).toBe(before + 120 + change.length + facts.length + text('x').length);
 });
+
+test.each(['no relay has announced', 'the history lacks', 'the history has rejected'])(
+  'even a stream without room keeps a change in its middle that %s',
+  async (reason) => {
+    for (const plan of ['a', 'b', 'c', 'd']) await create(plan);
+    await ensureGroup(store);
+    const changes = await readNew(store, store.redis, 'relay', 10, 10);
+    const others = changes.filter(({ plan }) => plan !== 'b');
+    const isAnnounced = reason !== 'no relay has announced';
+    await acknowledge(store, isAnnounced ? changes : others, performance.now());
+    await markRevisions(
+      store,
+      (isAnnounced ? others : changes).map(({ revision }) => revision),
+    );
+    if (reason === 'the history has rejected') await rejectRevision(store, changes[1].revision);
+    await trim(store, 0, 1);
+    expect((await readStream(store)).map(({ plan }) => plan)).toEqual(['b', 'c', 'd']);
+  },
+);

@@ -1,9 +1,13 @@
 import { expect, test } from 'bun:test';
+import { commit } from '../../src/store/commit.ts';
+import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
 import { parseEntry } from '../../src/store/feed/stream.ts';
 import { readIndexing, readPlan } from '../../src/store/reads.ts';
-import { callerOf, startStore } from './own-store.ts';
+import { atEnd } from '../support/at-end.ts';
+import { cutAfter } from '../support/proxy.ts';
+import { callerOf, request, startStore } from './own-store.ts';
 
-const { store, send, create, replace, remove, read } = await startStore();
+const { redis, store, send, create, replace, remove, read } = await startStore();
 
 const mine = callerOf('o');
 const theirs = callerOf('other.example');
@@ -54,6 +58,10 @@ test.each([
   ['replace', { ifNoneMatch: '*' }, 'committed', 'precondition-failed'],
   ['patch', { ifNoneMatch: '*' }, 'not-found', 'precondition-failed'],
   ['check', { ifNoneMatch: '*' }, 'not-found', 'precondition-failed'],
+  ['patch', { ifMatch: ['1'] }, 'not-found', 'precondition-failed'],
+  ['delete', {}, 'not-found', 'precondition-required'],
+  ['delete', { ifMatch: ['1'] }, 'not-found', 'precondition-failed'],
+  ['delete', { ifMatch: '*' }, 'not-found', 'committed'],
   ['delete', { ifNoneMatch: '*' }, 'not-found', 'precondition-failed'],
 ] as const)(
   'a %s with the conditions %j gives %s for a missing plan, and %s for a stored one',
@@ -106,8 +114,11 @@ test('only the newest 100 000 idempotency keys of an organization are kept', asy
   const write = (key: string) => create(key, { idempotency: { key, fingerprint: 'f', owner: 'o' } });
   const kept = () => store.redis.exists('{planbase}:idempotency:o:a');
   await write('a');
-  const fill = "for i = 1, 99998 do redis.call('ZADD', KEYS[1], ARGV[1], i) end";
-  await store.redis.eval(fill, 1, '{planbase}:idempotency-keys:o', Number.MAX_SAFE_INTEGER);
+  // On a busy machine, one call for all keys would block Redis for so long that its client gives up.
+  const fill =
+    "for i = ARGV[2], math.min(ARGV[2] + 1999, 99998) do redis.call('ZADD', KEYS[1], ARGV[1], i) end";
+  for (let from = 1; from < 100_000; from += 2_000)
+    await store.redis.eval(fill, 1, '{planbase}:idempotency-keys:o', Number.MAX_SAFE_INTEGER, from);
   await write('b');
   expect(await kept()).toBe(1);
   await write('c');
@@ -121,4 +132,35 @@ test('a write cannot take the objects of another plan, and is told the first 100
   const taking = { operation: 'patch', ifMatch: '*', body: '{"a":1}', objects: ['q', ...objects] } as const;
   const clashes = objects.slice(0, 100).map((objectId) => ({ objectId, owner: 'p' }));
   expect(await send('q', taking)).toEqual({ outcome: 'object-owned', clashes });
+});
+
+test.each([
+  ['uses', async () => {}],
+  ['has just removed', () => remove('theirs')],
+])(
+  'one object in the middle that another organization %s refuses a write, which learns no more',
+  async (_, change) => {
+    await create('theirs', { org: 'other.example', objects: ['theirs', 'taken'] });
+    await change();
+    // Redis checks a thousand objects at a time.
+    const objects = Array.from({ length: 2_500 }, (_, i) => `c${i}`).with(1_500, 'taken');
+    expect(await send('p', { operation: 'create', objects: ['p', ...objects], caller: mine })).toEqual({
+      outcome: 'object-owned',
+      clashes: [{ objectId: 'taken' }],
+    });
+  },
+);
+
+test('a commit whose answer was lost is sent again, and made only once', async () => {
+  await create('p');
+  const proxy = await cutAfter(new URL(redis.url), 'only once');
+  const client = openStore(proxy.url, store.logger);
+  atEnd(() => closeStore(client));
+  await untilReady(client.redis, 60_000);
+  const deletion = request('p', { operation: 'delete', ifMatch: '*', actor: 'only once' });
+  expect(await commit(client, deletion, 60_000)).toMatchObject({ outcome: 'committed' });
+  expect({ cuts: proxy.cuts(), changes: await store.redis.xlen(store.names.changes) }).toEqual({
+    cuts: 1,
+    changes: 2,
+  });
 });

@@ -80,3 +80,18 @@ test('the outcome stays unknown if a commit is too late after an attempt without
   await expect(sendUntilAnswered(store, attempts)).rejects.toMatchObject({ code: 'outcome-unknown' });
   expect(errors).toEqual([]);
 });
+
+test('the outcome stays unknown if the attempt after one without an answer does not reach Redis', async () => {
+  const errors = [
+    new Error('Connection is closed.'),
+    new Error("Stream isn't writeable and enableOfflineQueue options is false"),
+    storeBusy(),
+  ];
+  const attempts = {
+    endsMs: Date.now() + 60_000,
+    advice: 'Retry.',
+    send: () => Promise.reject(errors.shift()),
+  };
+  await expect(sendUntilAnswered(store, attempts)).rejects.toMatchObject({ code: 'outcome-unknown' });
+  expect(errors).toEqual([]);
+});

@@ -57,3 +57,11 @@ test('objects that return to a plan are no longer due for removal from the index
   }
   expect(await leaving()).toEqual(one.toSorted());
 });
+
+test.each([1, 2, 3])('an object that returns is not removed from the index if %d had left', async (count) => {
+  const [returning, ...others] = list(0, count);
+  await replace(['p', returning, ...others], '1');
+  await replace(['p'], '2');
+  await replace(['p', returning], '3');
+  expect(await leaving()).toEqual(others);
+});

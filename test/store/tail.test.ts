@@ -13,7 +13,7 @@ import { appendEntry, brokenFields } from '../support/unreadable.ts';
 import { until } from '../support/until.ts';
 import { everyone, type Given, readRevision, request, startStore } from './own-store.ts';
 
-const { redis, store, transact } = await startStore();
+const { redis, store, transact, create, replace } = await startStore();
 const { logger } = store;
 
 /** Records everything that a follower receives since the last restart. */
@@ -143,6 +143,26 @@ test('a loss of delivered entries restarts the followers', async () => {
   const expected = await readStream(store);
   await until('all entries have arrived', 20_000, async () => one.recorder.entries.length >= expected.length);
   expect(one.recorder.entries).toEqual(expected);
+});
+
+test('a cache drops a plan whose change was trimmed before the tail read it', async () => {
+  await using own = await new Process().following();
+  const [isHeld, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  own.recorder.prepare = () => {
+    isHeld.resolve();
+    return gate.promise;
+  };
+  await create('p', { body: '"old"' });
+  await isHeld.promise;
+  await replace('p', { body: '"new"' });
+  const last = Number(await create('last'));
+  await store.redis.xtrim(names.changes, 'MAXLEN', 1);
+  gate.resolve();
+  await until('the tail has caught up', 20_000, async () => own.cache.position === last);
+  expect({ cached: own.cache.get('p'), restarts: own.recorder.restarts }).toEqual({
+    cached: undefined,
+    restarts: 2,
+  });
 });
 
 test('running tails and new ones skip unreadable entries', async () => {

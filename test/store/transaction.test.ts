@@ -1,8 +1,11 @@
 import { afterEach, expect, test } from 'bun:test';
+import { prepareWrites } from '../../src/handlers/transactions/prepare.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import { readDeclaration, writeDeclaration } from '../../src/store/markets.ts';
 import { transactionLimits } from '../../src/store/transaction.ts';
+import { listIds, planNumber } from '../support/plans.ts';
 import { readStream } from '../support/store.ts';
-import { callerOf, startStore } from './own-store.ts';
+import { callerOf, everyone, startStore } from './own-store.ts';
 
 const { store, send, transact, create, replace, markPlans } = await startStore();
 const { streamBytes } = store;
@@ -30,13 +33,45 @@ test.each([
   expect(await readStream(store)).toHaveLength(2);
 });
 
-test('a write that was derived from an earlier revision fails its whole transaction', async () => {
-  const base = await create('a');
-  await replace('a', { body: '[]' });
-  expect((await transact([['b'], ['a', { ...deletion, base }]])).refusals).toEqual([
-    { plan: 'a', outcome: 'base-changed' },
+// An undo sends a `check` for a plan that it has found to be undone already.
+test.each(['replace', 'delete', 'check'])(
+  'a %s that was derived from an earlier revision fails its whole transaction',
+  async (operation) => {
+    const base = await create('a');
+    await replace('a', { body: '[]' });
+    expect((await transact([['b'], ['a', { operation, base }], ['c']])).refusals).toEqual([
+      { plan: 'a', outcome: 'base-changed' },
+    ]);
+    expect(await readStream(store)).toHaveLength(2);
+  },
+);
+
+test.each([
+  ['a creation', ['a']],
+  ['an edit', ['a', 'b']],
+  ['an edit that is undone already', ['a', 'b', 'a']],
+])('the undo of %s is refused if its plan changes between reading and committing', async (_, planTypes) => {
+  const plan = planNumber('1');
+  const write = (planType: string) =>
+    replace(plan.objectId, {
+      org: plan._org,
+      objects: listIds(plan),
+      body: canonical({ ...plan, planType }),
+    });
+  const revisions = [];
+  for (const planType of planTypes) revisions.push(Number(await write(planType)));
+  const preparation = {
+    context: { store, bodyBytes: 10_000 },
+    caller: everyone,
+    signal: new AbortController().signal,
+    reservation: { grow: () => true },
+  };
+  const undo = { action: 'undo', objectId: plan.objectId, revision: revisions[1] ?? revisions[0] };
+  const { results } = await prepareWrites(preparation, [undo]);
+  await write('meanwhile');
+  expect((await transact([], { writes: results })).refusals).toEqual([
+    { plan: plan.objectId, outcome: 'base-changed' },
   ]);
-  expect(await readStream(store)).toHaveLength(2);
 });
 
 test('a stream that fills up takes a whole transaction, and none of the next', async () => {

@@ -1,8 +1,11 @@
 import { beforeAll, describe, expect, test } from 'bun:test';
+import { Cache } from '../../src/store/cache/cache.ts';
 import { type Caller, commit } from '../../src/store/commit.ts';
+import { readCurrent } from '../../src/store/current-revisions.ts';
 import { entry } from '../../src/store/feed/entry.fixture.ts';
 import { readHead, readPage } from '../../src/store/feed/exports.ts';
 import { Feed, type Page } from '../../src/store/feed/feed.ts';
+import { readRevisionsAfter } from '../../src/store/feed/manifest.ts';
 import { readRevision as readHistory } from '../../src/store/indexing/history.ts';
 import { readOwner, readPlan } from '../../src/store/reads.ts';
 import { startRedis } from '../support/redis.ts';
@@ -74,6 +77,7 @@ describe('with 64 MB of other organizations', () => {
       expect(pages.at(-1)).toMatchObject({ reached: revisions.at(-1), hasMore: false });
       expect(pages.flatMap(({ changes }) => changes.map(({ body = '' }) => body))).toEqual(bodies);
       expect((await exportAll(caller)).flat()).toEqual(bodies);
+      expect((await readRevisionsAfter(store, caller, '0', 100)).plans).toHaveLength(bodies.length);
       expect(await readPlan(store, caller, 'others-1')).toBeUndefined();
       expect(await readOwner(store, caller, 'others-1')).toBeUndefined();
       expect(await readHistory(store, caller, 'others-0', `${revisions[0]}`)).toBe('hidden');
@@ -113,6 +117,29 @@ test('reads many small changes in several short calls', async () => {
   for (const { changes } of pages) expect(changes.length).toBeLessThanOrEqual(128);
   expect((await exportAll(small)).flat()).toHaveLength(1_000);
 });
+
+test.each(['Redis', 'the cache'])(
+  "a page of hits gets no other organization's plan from %s",
+  async (source) => {
+    const changes = ['a.example', 'b.example', 'a.example'].map((org, at) => ({
+      plan: `${source} ${at}`,
+      org,
+    }));
+    const hits = [];
+    for (const { plan, org } of changes)
+      hits.push({ plan, org, revision: await write(plan, org, `"${org}"`) });
+    const cache = new Cache(megabyte);
+    const plans = hits.map(({ plan, org, revision }) => ({ ...entry(revision, 0, plan, `"${org}"`), org }));
+    // A time that never passes keeps the cache fresh.
+    cache.restart({ run: plans, plans, position: hits[2].revision, sentMs: Number.POSITIVE_INFINITY });
+    const reader = source === 'Redis' ? store : { ...store, cache };
+    const readBodies = async (caller) =>
+      (await readCurrent(reader, caller, hits, megabyte)).map((body) => body?.toString());
+    expect(await readBodies(callerOf('a.example'))).toEqual(['"a.example"', undefined, '"a.example"']);
+    expect(await readBodies(nobody)).toEqual([undefined, undefined, undefined]);
+    expect(await readBodies(everyone)).toEqual(['"a.example"', '"b.example"', '"a.example"']);
+  },
+);
 
 test('a deleted plan is in the feed, but not in the export', async () => {
   const caller = callerOf('leaving.example');

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'bun:test';
+import { parsePreferences, waitUntilSearchable } from '../../src/handlers/preferences.ts';
 import { openBlocking, untilReady } from '../../src/store/connection.ts';
-import { mark } from '../../src/store/indexing/projection.ts';
+import { failPlan, mark } from '../../src/store/indexing/projection.ts';
 import { Waits } from '../../src/store/indexing/waits.ts';
 import { readOldestPending } from '../../src/store/reads.ts';
 import { markRevisions } from '../support/store.ts';
@@ -98,3 +99,24 @@ test('a search notifies the consumers that the index is being read', async () =>
   await new Waits(store).untilVisible('search', callerOf('a'), undefined, never);
   await until('the notice arrives', 20_000, async () => notices === 1);
 });
+
+test.each([
+  ['pending', async () => {}],
+  ['failed', async () => failPlan(store, await read('b'), 'no good')],
+  ['searchable', () => index('b')],
+])(
+  'a transaction is reported as %s if its middle plan is, and the others are searchable',
+  async (state, settle) => {
+    const items = [];
+    for (const plan of ['a', 'b', 'c']) items.push({ plan, revision: await write(plan, 'o') });
+    for (const plan of ['a', 'c']) await index(plan);
+    await settle();
+    const slots = { acquire: () => ({ [Symbol.dispose]() {} }) };
+    const context = { waits, limits: { waits: slots }, closing: never };
+    const client = { principal: { org: 'o', scopes: new Set() }, signal: never };
+    const transaction = { revision: items[2].revision, items, preferences: parsePreferences('wait=0') };
+    expect(await waitUntilSearchable(context, client, transaction)).toMatchObject({
+      'indexing-state': state,
+    });
+  },
+);

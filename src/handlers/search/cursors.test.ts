@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, jest, test } from 'bun:test';
 import { anonymous, SharedLimit } from '../../limits/shared-limit.ts';
-import { cursorLifetimeMs, OpenCursors } from './cursors.ts';
+import { cursorLifetimeMs, OpenCursors, openCursor, sealCursor } from './cursors.ts';
 
 beforeEach(() => jest.useFakeTimers());
 afterEach(() => jest.useRealTimers());
@@ -80,4 +80,25 @@ test('an exhausted scroll gives up its slot to a new search, but only after the 
   open('a');
   expect(closed).toEqual([finished, exhausted]);
   expect(() => open('a')).toThrow('DELETE /v1/elastic/_search/scroll');
+});
+
+test('a cursor opens only unchanged, for the same person with the same access, and for the same kind of search', () => {
+  const key = Buffer.from('key');
+  const principal = { issuer: 'issuer', subject: 'ann' };
+  const owner = { principal, caller: { org: 'a.example', all: false }, request: 'scroll' };
+  const text = sealCursor(key, owner, { slotId: 'mine' });
+  expect(openCursor(key, owner, text)).toEqual({ slotId: 'mine' });
+  const others = [
+    { principal: { ...principal, issuer: 'another' } },
+    { principal: { ...principal, subject: 'bob' } },
+    { caller: { org: 'b.example', all: false } },
+    { caller: { org: 'a.example', all: true } },
+    { request: 'pit' },
+  ];
+  expect(others.filter((other) => openCursor(key, { ...owner, ...other }, text))).toEqual([]);
+  const edited = Buffer.from(
+    Buffer.from(text, 'base64url').toString('latin1').replace('mine', 'your'),
+    'latin1',
+  );
+  expect(openCursor(key, owner, edited.toString('base64url'))).toBeUndefined();
 });
