@@ -157,9 +157,14 @@ export const suites: readonly Suite[] = [
     lock: 'machine',
     long: true,
   }),
-  tests('package', 240, ['test/package'], { tools: [engines], long: true }),
+  // It starts its own instance, which can time out beside other suites.
+  tests('package', 240, ['test/package'], { tools: [engines], lock: 'machine', long: true }),
   // It installs the engines anew, in a root file system of each release.
   tests('first-run', 400, ['test/first-run'], { tools: [debian12, debian13], long: true }),
   // It runs its own Docker Engine, whose images have the same Elasticsearch as the instances.
-  tests('containers', 900, ['test/containers'], { tools: [engines, containers, python], long: true }),
+  tests('containers', 900, ['test/containers'], {
+    tools: [engines, containers, python],
+    lock: 'machine',
+    long: true,
+  }),
 ];

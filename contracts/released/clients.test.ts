@@ -35,6 +35,8 @@ test.each(available.map(({ name, commit }) => [name, commit]))(
       .filter((name) => /^[a-z]+\.test\.ts$/.test(name))
       .map((name) => `./test/clients/${name}`);
     const child = Bun.spawn([process.execPath, 'test', ...options, ...tests], {
+      // Without a buffer, the threads of an old `sync.py` can print two messages on one line, and its test counts lines.
+      env: { ...process.env, PYTHONUNBUFFERED: undefined },
       stdio: ['ignore', 'inherit', 'inherit'],
     });
     expect(await child.exited).toBe(0);

@@ -16,9 +16,15 @@ import { describeEnd, type Result } from './summary.ts';
 /**
  * Anti-entropy runs once an hour, so that the instance does not repair an index that a test has corrupted before the
  * test has checked it: tests that need anti-entropy start it themselves. Leases are short, so that another process soon
- * takes over from one that died. The index has several shards, as a large one may have.
+ * takes over from one that died. The index has several shards, as a large one may have. The stream keeps changes for a
+ * day, because some tests read the feed from its first change, hours after the instance has started.
  */
-const settings = { ANTI_ENTROPY_MS: '3600000', LEASE_MS: '1000', INDEX_SHARDS: '3' };
+const settings = {
+  ANTI_ENTROPY_MS: '3600000',
+  LEASE_MS: '1000',
+  INDEX_SHARDS: '3',
+  STREAM_KEEP_MS: '86400000',
+};
 
 /** A suite mostly waits for one process at a time, or for a timer, so two cores need this many. */
 const slots = 4;
