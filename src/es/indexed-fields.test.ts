@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { Compilation } from '../handlers/search/compilation.ts';
 import { properties } from './generation.ts';
 import { fieldGroups } from './indexed-fields.ts';
 
@@ -52,4 +53,14 @@ test('every field that was added to the index after 1.2.0 is listed in fieldsByM
   const known = [unmarkedFields, ...fieldGroups.map((group) => fieldsByMarker[group])].join(' ').split(/\s+/);
   const withoutMarker = listPaths(properties).filter((path) => !known.includes(path));
   expect(withoutMarker, 'See "Add a searchable field" in CONTRIBUTING.md.').toEqual([]);
+});
+
+test('a search can require every marker without which it would silently find nothing', () => {
+  // Without these two, a search takes a slower or an older form.
+  const optional = ['tokens', 'entryForms'];
+  const compilation = new Compilation({ org: undefined, all: true });
+  const unknown = fieldGroups.filter(
+    (group) => !optional.includes(group) && !(compilation[group] instanceof Set),
+  );
+  expect(unknown, 'See step 3 of "Add a searchable field" in CONTRIBUTING.md.').toEqual([]);
 });

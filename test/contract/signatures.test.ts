@@ -41,6 +41,19 @@ const withoutLaterTerms = (declarations: string) =>
 
 const today = emitDeclarations(root);
 
+const clientTypes = 'packages/planbase-client/generated/types.d.ts';
+const relationList = /^( +(?:Parent|Child)?Relation): (.+);$/gm;
+
+/** A new type of child adds a relation. Released lists keep their own names, so that removing one is still a break. */
+function withLaterRelations(released: Declarations): Declarations {
+  if (released[clientTypes] === undefined) return released;
+  const current = new Map(
+    [...today[clientTypes].matchAll(relationList)].map(([, name, list]) => [name, list]),
+  );
+  const extend = (_, name, list) => `${name}: ${list} | ${current.get(name) ?? 'never'};`;
+  return { ...released, [clientTypes]: released[clientTypes].replace(relationList, extend) };
+}
+
 // If this fails, see compat/README.md.
 test.each(listSince('285f9293').map(({ name, commit }) => [name, commit]))(
   'the functions, classes, and types of %s keep their signatures',
@@ -50,7 +63,7 @@ test.each(listSince('285f9293').map(({ name, commit }) => [name, commit]))(
     const isPromised = promisesEveryName.includes(commit)
       ? chooseReachable(released)
       : choosePublic(released);
-    expect(findBreaks(released, today, { ...rules, isPromised })).toEqual({});
+    expect(findBreaks(withLaterRelations(released), today, { ...rules, isPromised })).toEqual({});
   },
   120_000,
 );
