@@ -1,7 +1,7 @@
 /**
  * Returns a JSON value as canonical text (JSON Canonicalization Scheme, RFC 8785). Plans are stored in this form, so
- * equal bytes mean equal plans. Unlike the RFC, JavaScript puts members whose names are array indices first; no plan
- * has one.
+ * equal bytes mean equal plans. Unlike the RFC, JavaScript puts members whose names are array indices first, in numeric
+ * order. Prices by age and ZIP codes by county have such names. The order still depends only on the names.
  *
  * @param value a result of `JSON.parse`
  */

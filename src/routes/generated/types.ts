@@ -6697,7 +6697,7 @@ export interface operations {
                 /** @description Minimum copay of the plan itself, not of its services. */
                 copayMin?: components["schemas"]["Amount"];
                 /**
-                 * @description Maximum copay of the plan itself, not of its services. If a plan's copay is 0 and none of its benefits has a price, the copay counts as unknown, and the plan does not match.
+                 * @description Maximum copay of the plan itself, not of its services. If a plan's copay is 0 and none of its benefits has a price, the copay counts as unknown, and the plan does not match. After an import, a plan's copay is the highest of its benefits, or 0 if they have only coinsurance. To find plans with cheap visits, use `service=primary-care&serviceCopayMax=30` instead.
                  * @example 23
                  */
                 copayMax?: components["schemas"]["Amount"];
