@@ -11,7 +11,7 @@ import { toLetters } from '../../sheets/column-letters.ts';
 import { readBatches } from '../../sheets/header.ts';
 import { hasMostNames } from '../../sheets/joined-tables.ts';
 import { type Notation, NotationFinder } from '../../sheets/notation.ts';
-import { type Cell, nameTable, type Place, textOf } from '../../sheets/row.ts';
+import { type Cell, isMarked, nameTable, type Place, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import { isTotal } from '../table/group-rows.ts';
 import { removeApostrophe } from './apostrophes.ts';
@@ -91,7 +91,7 @@ export async function readSheet(
       const isShifted = isCsv && written.length > titles.length;
       const cells = written
         .slice(0, width)
-        .map((cell) => (typeof cell === 'string' ? removeApostrophe(cell, isCsv) : cell))
+        .map((cell) => withoutApostrophe(cell, isCsv))
         .map((cell, at) => (isShifted ? cell : countValue(values[at], cell)));
       rows.push({ cells, place, isShifted });
     }
@@ -99,6 +99,11 @@ export async function readSheet(
   const columns = toColumns(titles, values);
   const notation = inferNotation(table, columns, isNumberOrDate);
   return { table, headerRow, columns, rows, notation, notes };
+}
+
+function withoutApostrophe(cell: Cell, isCsv: boolean): Cell {
+  if (typeof cell === 'string') return removeApostrophe(cell, isCsv);
+  return isMarked(cell) ? { ...cell, text: removeApostrophe(cell.text, isCsv) } : cell;
 }
 
 function measureWidth(table: Table, cells: readonly Cell[]): number {

@@ -310,6 +310,16 @@ test('a struck-out word changes no key, header, or text', async () => {
   expect(reviews[0].columns.at(-1).meaning).toBe('benefit primary-care');
 });
 
+test.each(['catalog', 'table'])('in a %s, a partly struck-out NULL is still blank', async (reader) => {
+  const { plans } = await importCells(reader, 'planName', ['NU~LL~']);
+  expect(plans.map(({ planName }) => planName)).toEqual([undefined]);
+});
+
+test('a partly struck-out text still loses the apostrophe that protects it', async () => {
+  const { plans } = await importCells('catalog', 'planName', ["'+Plus~ Gold~"]);
+  expect(plans).toMatchObject([{ planName: '+Plus Gold' }]);
+});
+
 test.each([
   ['~Not~ Covered', 'Not Covered', 'Not Covered'],
   ['Not Covered', 'Not Covered', '~Not~ Covered'],
