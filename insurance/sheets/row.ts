@@ -19,6 +19,8 @@ export type Cell =
        * has the `text` `$5001`, which can serve as a key or a text, but not as a number or a price.
        */
       readonly unmarked?: string;
+      /** Whether `unmarked` lacks a struck-out part, rather than only a superscript. */
+      readonly isPartlyStruck?: true;
       /** Whether this number is a date with a time other than midnight, which `text` leaves out. */
       readonly hasLostTime?: true;
     };
@@ -123,9 +125,10 @@ export class Row {
     return textOf(this.#find(column)?.cell) === '';
   }
 
-  /** Whether a cell has a superscript or struck-out part, so that its text proves nothing about its value. */
-  isMarked(column: string): boolean {
-    return isMarked(this.#find(column)?.cell);
+  /** Whether a part of a cell is struck out, so that its text says what no longer applies. */
+  isPartlyStruck(column: string): boolean {
+    const cell = this.#find(column)?.cell;
+    return typeof cell === 'object' && cell.isPartlyStruck === true;
   }
 
   /** Reads a cell, and reports it if it is unreadable. */
@@ -158,7 +161,10 @@ export class Row {
     return value;
   }
 
-  /** Reads the two cells of a price. If one is unreadable, the price has only their text, unless that is marked. */
+  /**
+   * Reads the two cells of a price. If one is unreadable, the price has only their text. If one is partly struck out,
+   * there is no price.
+   */
   price(columns: { readonly copay: string; readonly coinsurance: string }): Price | undefined {
     const report = (part: keyof typeof columns) => {
       const column = columns[part];
@@ -175,7 +181,7 @@ export class Row {
       return isFault(cell) || isMarked(cell);
     });
     for (const part of faults) report(part);
-    if (faults.some((part) => this.isMarked(columns[part]))) return undefined;
+    if (faults.some((part) => this.isPartlyStruck(columns[part]))) return undefined;
     return faults.length > 0 && price?.text !== undefined ? { text: price.text } : price;
   }
 

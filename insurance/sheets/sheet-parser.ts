@@ -1,5 +1,5 @@
 /** Finds the cells in the XML of a sheet, as they are stored. */
-import { decodeCodes, RichText } from './workbook-parts.ts';
+import { decodeCodes, RichText, type Run } from './workbook-parts.ts';
 import type { Attributes, XmlListener } from './xml.ts';
 
 /** Rows and columns count from 0 here. */
@@ -12,10 +12,8 @@ export interface StoredCell {
   formula: string | undefined;
   /** The cells that an array formula fills. */
   range: string | undefined;
-  /** The cell's inline text without its superscript and struck-out parts, if those are misleading. */
-  unmarked?: string | undefined;
-  /** Like `unmarked`, in case the cell's font is struck out. */
-  unmarkedInStruckFont?: string | undefined;
+  /** The runs of the cell's inline text, if it has several. */
+  runs?: readonly Run[] | undefined;
 }
 
 export interface Range {
@@ -129,8 +127,7 @@ export class SheetParser implements XmlListener {
     if (cell === undefined) return;
     this.#inline.close(name);
     if (name === 'is') {
-      cell.unmarked = this.#inline.unmarked;
-      cell.unmarkedInStruckFont = this.#inline.unmarkedInStruckFont;
+      cell.runs = this.#inline.runs;
       cell.value = this.#inline.take();
     }
     if (name !== 'c') return;

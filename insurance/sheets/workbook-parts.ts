@@ -1,5 +1,6 @@
 /** Reads what the sheets of a workbook share. ECMA-376, part 1, chapter 18 describes the format. */
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { type Cell, toMarked } from './row.ts';
 import { type Attributes, decodeXml, isTrue, readXml, type XmlListener } from './xml.ts';
 import type { ZipEntry } from './zip.ts';
 
@@ -7,10 +8,8 @@ export interface Workbook {
   /** The visible worksheets, without chart sheets. */
   readonly sheets: readonly { readonly name: string; readonly entry: ZipEntry }[];
   readonly strings: readonly string[];
-  /** The strings that have a misleading superscript or struck-out part, without those parts, by index. */
-  readonly unmarkedStrings?: ReadonlyMap<number, string>;
-  /** Like `unmarkedStrings`, but for the cells that have one of the `struckStyles`. */
-  readonly unmarkedInStruckFont?: ReadonlyMap<number, string>;
+  /** The runs of the strings that have several, by index. */
+  readonly runs?: ReadonlyMap<number, readonly Run[]>;
   /** The cell styles whose font is struck out. */
   readonly struckStyles?: ReadonlySet<number>;
   /** The number format of each cell style. */
@@ -73,33 +72,19 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   }
 
   const strings: string[] = [];
-  const unmarkedStrings = new Map<number, string>();
-  const unmarkedInStruckFont = new Map<number, string>();
-  await read(
-    pathOf('sharedStrings'),
-    collectStrings(strings, unmarkedStrings, unmarkedInStruckFont),
-    maxStringsMiB,
-  );
+  const runs = new Map<number, readonly Run[]>();
+  await read(pathOf('sharedStrings'), collectStrings(strings, runs), maxStringsMiB);
   const formats: string[] = [];
   await read(pathOf('styles'), collectFormats(formats));
   const struckStyles = new Set<number>();
   await read(pathOf('styles'), collectStruckStyles(struckStyles));
   const date1904 = settings.some((each) => isTrue(each['date1904']));
   const isCalculated = !calculation.some((each) => isTrue(each['fullCalcOnLoad']));
-  return {
-    sheets,
-    strings,
-    unmarkedStrings,
-    unmarkedInStruckFont,
-    struckStyles,
-    formats,
-    date1904,
-    isCalculated,
-  };
+  return { sheets, strings, runs, struckStyles, formats, date1904, isCalculated };
 }
 
 /** A part of a rich text that has one format. */
-interface Run {
+export interface Run {
   text: string;
   /** Undefined if the run has no properties, and so has the font of its cell. */
   isStruck?: boolean;
@@ -114,14 +99,9 @@ export class RichText {
   #runs: Run[] = [];
   #run: Run = { text: '' };
 
-  /** The text so far without its superscript and struck-out parts. Undefined if it can be read whole. */
-  get unmarked(): string | undefined {
-    return removeMarks(this.#runs, false);
-  }
-
-  /** Like `unmarked`, but in a cell whose font is struck out. */
-  get unmarkedInStruckFont(): string | undefined {
-    return removeMarks(this.#runs, true);
+  /** The runs of the text so far. Undefined unless there are several. */
+  get runs(): readonly Run[] | undefined {
+    return this.#runs.length > 1 ? this.#runs : undefined;
   }
 
   open(name: string, attributes?: () => Attributes): void {
@@ -158,29 +138,25 @@ export class RichText {
 }
 
 /**
- * Returns a text without its superscript and struck-out parts. Returns undefined unless only a part of it is struck
- * out, or it has a number and a superscript digit that could be read as part of it.
+ * Returns a rich text as a cell. It is marked if only a part of it is struck out, or if it has a number and a
+ * superscript digit that could be read as part of it.
  */
-function removeMarks(runs: readonly Run[], isFontStruck: boolean): string | undefined {
-  if (runs.length < 2) return undefined;
+export function markText(text: string, runs: readonly Run[], isFontStruck: boolean): Cell {
   const isStruck = (run: Run) => run.isStruck ?? isFontStruck;
-  const visible = runs.filter(({ text }) => text.trim() !== '');
+  const visible = runs.filter((run) => run.text.trim() !== '');
   const isPartlyStruck = visible.some(isStruck) && !visible.every(isStruck);
   const rest = runs.filter((run) => !run.isRaised && !(isPartlyStruck && isStruck(run)));
-  const unmarked = decodeCodes(rest.map(({ text }) => text).join(''));
-  const hasRaisedDigit = runs.some(({ text, isRaised }) => isRaised && /\d/.test(text));
-  return isPartlyStruck || (hasRaisedDigit && /\d/.test(unmarked)) ? unmarked : undefined;
+  const unmarked = decodeCodes(rest.map((run) => run.text).join(''));
+  if (isPartlyStruck) return { kind: 'fault', text, unmarked, isPartlyStruck };
+  const hasRaisedDigit = runs.some((run) => run.isRaised && /\d/.test(run.text));
+  return hasRaisedDigit && /\d/.test(unmarked) ? toMarked(text, unmarked) : text;
 }
 
 /** Spreadsheets escape characters that XML does not allow, as in `_x000D_`. */
 export const decodeCodes = (text: string): string =>
   text.replaceAll(/_x([\da-fA-F]{4})_/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 
-function collectStrings(
-  strings: string[],
-  inPlainFont: Map<number, string>,
-  inStruckFont: Map<number, string>,
-): XmlListener {
+function collectStrings(strings: string[], runs: Map<number, readonly Run[]>): XmlListener {
   const rich = new RichText();
   return {
     open: (name, attributes) => rich.open(name, attributes),
@@ -188,9 +164,7 @@ function collectStrings(
     close(name) {
       rich.close(name);
       if (name !== 'si') return;
-      const { unmarked, unmarkedInStruckFont } = rich;
-      if (unmarked !== undefined) inPlainFont.set(strings.length, unmarked);
-      if (unmarkedInStruckFont !== undefined) inStruckFont.set(strings.length, unmarkedInStruckFont);
+      if (rich.runs !== undefined) runs.set(strings.length, rich.runs);
       strings.push(rich.take());
     },
   };

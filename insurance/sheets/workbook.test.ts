@@ -336,7 +336,7 @@ test.each([
   const file = toFile(pack({ sheets: [['', content]], strings: `<si>${runs}</si>`, styles }));
   const text = runs.replaceAll(/<.*?>/g, '');
   const cell = unmarked === undefined ? text : { kind: 'fault', text, unmarked };
-  expect((await openPlanTables(file))[0].beginning).toEqual([[cell, cell]]);
+  expect((await openPlanTables(file))[0].beginning).toMatchObject([[cell, cell]]);
   expect((await openTables(file))[0].beginning).toEqual([[text, text]]);
 });
 

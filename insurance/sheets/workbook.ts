@@ -6,10 +6,10 @@
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
-import { type Cell, nameTable, toMarked } from './row.ts';
+import { type Cell, nameTable } from './row.ts';
 import { type Range, SheetParser, type StoredCell, toRange } from './sheet-parser.ts';
 import { showNumber } from './shown-number.ts';
-import { readParts, type Workbook } from './workbook-parts.ts';
+import { markText, readParts, type Workbook } from './workbook-parts.ts';
 import { isTrue, readXml, streamXml } from './xml.ts';
 import type { ZipEntry } from './zip.ts';
 
@@ -172,9 +172,6 @@ function toAnnotatedCell(stored: StoredCell, workbook: Workbook): Cell {
     const hasLostTime = /^\d{4}-\d\d-\d\d$/.test(cell.text) && Number(stored.value) % 1 > 0;
     return hasLostTime ? { ...cell, hasLostTime } : cell;
   }
-  const [shared, inline] = workbook.struckStyles?.has(stored.style)
-    ? [workbook.unmarkedInStruckFont, stored.unmarkedInStruckFont]
-    : [workbook.unmarkedStrings, stored.unmarked];
-  const unmarked = stored.type === 's' ? shared?.get(Number(stored.value)) : inline;
-  return unmarked === undefined ? cell : toMarked(cell, unmarked);
+  const runs = stored.type === 's' ? workbook.runs?.get(Number(stored.value)) : stored.runs;
+  return runs === undefined ? cell : markText(cell, runs, workbook.struckStyles?.has(stored.style) ?? false);
 }

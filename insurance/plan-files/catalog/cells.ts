@@ -10,7 +10,6 @@ import {
   type Reading,
   Row,
   textOf,
-  toMarked,
 } from '../../sheets/row.ts';
 import type { Column } from './column.ts';
 import { readCatalogPrice, writeCatalogPrice } from './prices.ts';
@@ -81,7 +80,7 @@ export function takeHalf(cell: Cell, half: 0 | 1, name: string): Cell {
     const unmarked = textOf(takeHalf(cell.unmarked, half, name));
     // A superscript or struck-out part in one half leaves the other half readable.
     const hasMark = typeof taken === 'string' && taken !== '' && taken !== unmarked;
-    return hasMark ? toMarked(taken, unmarked) : taken;
+    return hasMark ? { ...cell, text: taken, unmarked } : taken;
   }
   if (typeof cell !== 'string') return half === 0 ? cell : '';
   const halves = splitPair(cell);

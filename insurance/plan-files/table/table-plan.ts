@@ -215,7 +215,7 @@ function readTier(row: Row, former: Row, toColumn: (member: string) => string): 
   if (
     before !== undefined &&
     Object.values(columns).every(
-      (column) => row.text(column) === former.text(column) && !row.isMarked(column),
+      (column) => row.text(column) === former.text(column) && !row.isPartlyStruck(column),
     )
   )
     return before;

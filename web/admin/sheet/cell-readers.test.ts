@@ -368,6 +368,18 @@ test('a plan table does not store the text of a partly struck-out price', async 
   expect(said).toEqual([expect.stringContaining(marked)]);
 });
 
+test('a plan table stores the text of a price with a footnote mark, which then holds up no change', async () => {
+  const store = new MemoryStore();
+  for (const deductible of ['500', '750'])
+    await store.import({
+      'plans.xlsx': await toWorkbook([{ ...tableRow, deductible, copay: '$20 if referred^1^' }]),
+    });
+  expect(store.plans.A1).toMatchObject({
+    planCostShares: { deductible: 750 },
+    benefits: [{ text: '$20 if referred1' }],
+  });
+});
+
 test('a CMS benefit with a partly struck-out price is not taken for an earlier one with the same text', () => {
   const columns = new Map(['BenefitName', 'IsCovered', 'CopayInnTier1'].map((name, at) => [name, at]));
   const benefits = new Benefits({ get: (name) => columns.get(name) ?? -1 });
