@@ -56,13 +56,27 @@ export function editPlan(given: CatalogRow, stored: Plan, removesMissing: boolea
   if (hasDerivedCopay(stored)) setProperty(draft.planCostShares, 'copay', undefined);
   const faults = applyEdits(
     draft,
-    edits.filter((edit) => !kept.includes(edit)),
+    omitOtherHalves(sheet, stored, edits).filter((edit) => !kept.includes(edit)),
   );
   const tolerated = sheet.isCompanySheet ? tolerateFaults(given, stored, edits, faults) : undefined;
   draft.planCostShares.copay ??= findHighestCopay(draft);
   if (draft.planYear !== stored.planYear) checkYear(draft, faults);
   checkCustomFields(draft, faults);
   return { ...toValues(given, draft, faults, tolerated), missing };
+}
+
+/**
+ * Leaves out the readable half of a cell whose other half keeps its stored value. The cell may no longer be the pair
+ * that its column promises, as `$0 for three visits / $50` is not, and it is reported as kept.
+ */
+function omitOtherHalves(sheet: CorrectedSheet, stored: Plan, edits: readonly Edit[]): Edit[] {
+  const listPairs = ({ name }: Edit) =>
+    sheet.listSources(name).flatMap(({ column, target }) => (target.half === undefined ? [] : column.at));
+  const unreadable = edits.filter(({ change }) => change.kind === 'unreadable');
+  const kept = unreadable.filter(({ column }) => hasValue(column, stored)).flatMap(listPairs);
+  return edits.filter(
+    (edit) => unreadable.includes(edit) || !listPairs(edit).some((at) => kept.includes(at)),
+  );
 }
 
 /**

@@ -21,6 +21,7 @@ const meanings = {
   HSA: 'attribute hsaEligible',
   Start: 'validFrom',
   Wording: 'custom wording (text)',
+  Visits: 'benefit primary-care / benefit specialist',
   Memo: 'ignore',
 };
 const given = [
@@ -56,6 +57,21 @@ test.each([
   expect(after).toEqual({ ...before, planCostShares: { ...before.planCostShares, deductible: 750 } });
   expect(cells).toEqual([expect.stringMatching(`row 2, ${header}: .* The stored value is kept\\.$`)]);
   expect(said).toMatch(/1 plan keeps the stored value of an unreadable cell.*: A\. Check that no cell/);
+});
+
+test.each(['$0 for three visits / $50', '$25 / $50 by mail', '$25 or more'])(
+  'both prices of a pair stay if it becomes "%s"',
+  async (cell) => {
+    const rows = ['500,$20 / $40', `750,${cell}`];
+    const { cells, before, after } = await importRows('Ded,Visits', rows, { removesMissing: true });
+    expect(after).toEqual({ ...before, planCostShares: { ...before.planCostShares, deductible: 750 } });
+    expect(cells).toEqual([expect.stringContaining('The stored value is kept.')]);
+  },
+);
+
+test('half of a pair is applied if the plan has no value for the unreadable half', async () => {
+  const { after } = await importRows('Ded,Visits', ['500,$20 / N/A', '500,$25 / $50 by mail']);
+  expect(after.benefits).toMatchObject([{ code: 'primary-care', copay: 25 }]);
 });
 
 test('a kept price still counts toward the copay of its plan', async () => {
