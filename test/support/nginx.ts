@@ -10,8 +10,13 @@ const included = `"${resolve('compose/proxy/planbase.conf')}"`;
 /**
  * Starts nginx with `compose/proxy/nginx.conf` in front of two API processes, and waits until it responds. Returns its
  * URL. It is stopped `atEnd`.
+ *
+ * @param changes further texts of that file, each with its replacement
  */
-export async function startNginx(upstreams: readonly [string, string]): Promise<string> {
+export async function startNginx(
+  upstreams: readonly [string, string],
+  changes: Readonly<Record<string, string>> = {},
+): Promise<string> {
   const port = freePort();
   const folder = makeFolder();
   const servers = upstreams.map((url) => `server ${new URL(url).host} max_fails=1 fail_timeout=2s;`);
@@ -20,6 +25,7 @@ export async function startNginx(upstreams: readonly [string, string]): Promise<
     'server api:8080 max_fails=1 fail_timeout=2s resolve;': servers.join(' '),
     'listen 8080': `listen 127.0.0.1:${port}`,
     '/etc/nginx/planbase.conf': included,
+    ...changes,
   };
   let text = await readFile('compose/proxy/nginx.conf', 'utf8');
   for (const [from, to] of Object.entries(replaced)) {
