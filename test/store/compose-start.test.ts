@@ -1,0 +1,171 @@
+import { expect, test } from 'bun:test';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { $ } from 'bun';
+import { atEnd, makeFolder } from '../support/at-end.ts';
+import { readSection } from '../support/manual.ts';
+import { freePort } from '../support/ports.ts';
+import { until } from '../support/until.ts';
+
+/* Runs compose/redis/start.sh with a real Redis. A folder stands for the container and its volume. */
+const megabyte = 2 ** 20;
+const gigabyte = 2 ** 30;
+
+function createContainer(...role: string[]) {
+  const folder = makeFolder();
+  const port = freePort();
+  const file = join(folder, 'data', `${role[0]}.conf`);
+  mkdirSync(join(folder, 'data'));
+  const programs = {
+    'start.sh': readFileSync('compose/redis/start.sh', 'utf8')
+      .replaceAll('/data', `${folder}/data`)
+      .replaceAll('/run/secrets', folder)
+      .replace('planbase $primary 6379', 'planbase 127.0.0.1 $primary')
+      .replace('replicaof $primary 6379', 'replicaof 127.0.0.1 $primary')
+      // A slow start must not cause a failover.
+      .replace('down-after-milliseconds planbase 1000', 'down-after-milliseconds planbase 600000'),
+    'docker-entrypoint.sh': `#!/bin/sh\nexec "$@" --bind 127.0.0.1 --port ${port}`,
+    hostname: '#!/bin/sh\necho 127.0.0.1',
+    chown: '#!/bin/sh',
+    sleep: '#!/bin/sh',
+  };
+  for (const [name, text] of Object.entries(programs))
+    writeFileSync(join(folder, name), text, { mode: 0o755 });
+
+  let server: Bun.Subprocess | undefined;
+  let password = '';
+  const ask = async (...words: string[]) => {
+    const env = { PATH: process.env['PATH'], REDISCLI_AUTH: password };
+    return (await $`redis-cli -p ${port} ${words}`.env(env).nothrow().text()).trim();
+  };
+  async function stop() {
+    server?.kill('SIGKILL');
+    await server?.exited;
+  }
+  atEnd(stop);
+  return {
+    port,
+    file,
+    ask,
+    stop,
+    readLimit: async () => Number((await ask('config', 'get', 'maxmemory')).split('\n')[1]),
+    /** Starts it anew. Returns what the script has said, and its exit code if Redis does not run. */
+    async start(memory: string, newPassword = 'first') {
+      await stop();
+      password = newPassword;
+      writeFileSync(join(folder, 'redis_password'), `${password}\n`);
+      const log = join(folder, 'log');
+      writeFileSync(log, '');
+      const started = Bun.spawn(['sh', join(folder, 'start.sh'), ...role], {
+        env: { PATH: `${folder}:${process.env['PATH']}`, REDIS_MEMORY: memory },
+        stdio: ['ignore', 'ignore', Bun.file(log)],
+      });
+      server = started;
+      const hasAnswered = async () => /^(PONG|NOAUTH)/.test(await ask('ping'));
+      await until('Redis answers', 30_000, async () => started.exitCode !== null || hasAnswered());
+      return { said: readFileSync(log, 'utf8'), exitCode: started.exitCode };
+    },
+  };
+}
+
+/** Returns a server with the file that releases before 1.7.1 wrote, which records no REDIS_MEMORY. */
+function createEarlierServer(limit: string) {
+  const redis = createContainer('server');
+  const lines = [`dir ${join(redis.file, '..')}`, 'requirepass first', 'masterauth first', 'save ""'];
+  writeFileSync(redis.file, [...lines, `maxmemory ${limit}`].join('\n'));
+  return redis;
+}
+
+test('a changed REDIS_MEMORY raises and lowers the limit, and stays in the file for earlier releases', async () => {
+  const redis = createContainer('server');
+  await redis.start('1gb');
+  expect(await redis.ask('config', 'rewrite')).toBe('OK');
+  await redis.start('2gb');
+  expect(await redis.readLimit()).toBe(2 * gigabyte);
+  expect(await redis.start('500mb')).toEqual({ said: '', exitCode: null });
+  expect(await redis.readLimit()).toBe(500 * megabyte);
+  expect(readFileSync(redis.file, 'utf8').match(/^maxmemory .*/gm)).toEqual(['maxmemory 500mb']);
+});
+
+test("an operator's own limit lasts until REDIS_MEMORY names another size", async () => {
+  const redis = createContainer('server');
+  await redis.start('1gb');
+  await redis.ask('config', 'set', 'maxmemory', '3gb');
+  await redis.ask('config', 'rewrite');
+  expect((await redis.start('1024MB')).said).toBe(
+    'Redis keeps its limit of 3gb until REDIS_MEMORY changes.\n',
+  );
+  expect(await redis.readLimit()).toBe(3 * gigabyte);
+  await redis.start('2gb');
+  expect(await redis.readLimit()).toBe(2 * gigabyte);
+});
+
+test.each([
+  { earlier: '8gb', wanted: '5gb', bytes: 8 * gigabyte },
+  { earlier: '5gb', wanted: '8gb', bytes: 8 * gigabyte },
+  { earlier: '6000000000', wanted: '5gb', bytes: 6e9 },
+  { earlier: '1gb', wanted: '1050m', bytes: gigabyte },
+  { earlier: '900mb', wanted: '1G', bytes: 1e9 },
+  { earlier: '0', wanted: '5gb', bytes: 0 },
+  { earlier: '5gb', wanted: '0', bytes: 0 },
+  { earlier: '1.5gb', wanted: '500mb', bytes: 500 * megabyte },
+])('an upgrade from the limit $earlier with REDIS_MEMORY=$wanted gives $bytes bytes', async (each) => {
+  const redis = createEarlierServer(each.earlier);
+  await redis.start(each.wanted);
+  await redis.start(each.wanted);
+  expect(await redis.readLimit()).toBe(each.bytes);
+});
+
+test('a REDIS_MEMORY that Redis would refuse is named, and stops only a server that has no limit yet', async () => {
+  const redis = createContainer('server');
+  const advice = expect.stringMatching(/REDIS_MEMORY=1\.5gb .* such as 1500mb/);
+  expect(await redis.start('1.5gb')).toEqual({ said: advice, exitCode: 1 });
+  await redis.start('1gb');
+  expect(await redis.start('1.5gb')).toEqual({ said: advice, exitCode: null });
+  expect(await redis.readLimit()).toBe(gigabyte);
+});
+
+test("Redis accepts every size in the manual's table", async () => {
+  const redis = createContainer('server');
+  await redis.start('0');
+  const rows = [...readSection('redis', 'Memory').matchAll(/^\| \d[^|]*\| `?(.*?)`? \|/gm)];
+  expect(rows).toHaveLength(4);
+  for (const [, size] of rows) expect(await redis.ask('config', 'set', 'maxmemory', size)).toBe('OK');
+});
+
+test('a new password replaces the old one in files that a server, its replica, and Sentinels have rewritten', async () => {
+  const primary = createContainer('server');
+  const replica = createContainer('server', `${primary.port}`);
+  const sentinels = [1, 2].map(() => createContainer('sentinel', `${primary.port}`));
+  const all = [primary, replica, ...sentinels];
+  await Promise.all(all.map((each) => each.start('1gb')));
+  await primary.ask('config', 'set', 'repl-diskless-sync-delay', '0');
+  await primary.ask('set', 'kept', 'yes');
+  for (const server of [primary, replica]) expect(await server.ask('config', 'rewrite')).toBe('OK');
+  for (const sentinel of sentinels) expect(await sentinel.ask('sentinel', 'flushconfig')).toBe('OK');
+
+  await Promise.all(all.map((each) => each.stop()));
+  for (const each of all) {
+    await each.start('1gb', '-second');
+    expect(await each.ask('ping')).toBe('PONG');
+    expect(await each.ask('auth', 'first')).toStartWith('WRONGPASS');
+    expect(readFileSync(each.file, 'utf8')).not.toMatch(/ "?first"?$/m);
+  }
+  await until('the replica has the data', 30_000, async () => (await replica.ask('get', 'kept')) === 'yes');
+  // Sentinels find each other through the primary, so this needs both of their passwords.
+  await until('the Sentinels have a quorum', 30_000, async () =>
+    (await sentinels[0].ask('sentinel', 'ckquorum', 'planbase')).startsWith('OK 2'),
+  );
+});
+
+test("an operator's own users and rules last while the password stays", async () => {
+  const redis = createContainer('server');
+  await redis.start('1gb');
+  await redis.ask('acl', 'setuser', 'default', '-flushall');
+  await redis.ask('acl', 'setuser', 'monitor', 'on', '>own');
+  await redis.ask('config', 'rewrite');
+  await redis.start('1gb');
+  expect(await redis.ask('flushall')).toStartWith('NOPERM');
+  await redis.start('1gb', 'second');
+  expect(await redis.ask('auth', 'monitor', 'own')).toBe('OK');
+});

@@ -1,0 +1,17 @@
+import { readFileSync } from 'node:fs';
+
+/** Returns the text of a page of docs/operate/ from a heading to the next one. */
+export function readSection(page: string, heading: string): string {
+  const sections = readFileSync(`docs/operate/${page}.md`, 'utf8').split(/^#+ /m);
+  const section = sections.find((text) => text.startsWith(`${heading}\n`));
+  if (section === undefined) throw new Error(`${page}.md has no heading "${heading}".`);
+  return section;
+}
+
+/** Returns the block of a section that comes next after these words. */
+export function readBlock(page: string, heading: string, words: string): string {
+  const pattern = new RegExp(`${RegExp.escape(words)}.*?^\`\`\`\\w*\n(.*?)^\`\`\`$`, 'ms');
+  const [, block] = pattern.exec(readSection(page, heading)) ?? [];
+  if (block === undefined) throw new Error(`"${heading}" in ${page}.md has no block after "${words}".`);
+  return block;
+}
