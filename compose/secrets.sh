@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Creates missing secrets for the compose files. Only the owner can access the folder. The files in it are readable by
-# all, because each container reads its secrets as another user.
+# all, because each container reads its secrets as another user. To change a password, delete its files and run this
+# again: ../docs/operate/maintain.md#change-a-password
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 umask 022
@@ -23,14 +24,23 @@ create elastic_password "$(random)"
 create kibana_password "$(random)"
 create issuer_client_secret "$(random)"
 
-# Configuration files and URLs that contain secrets.
-create redis.conf "requirepass $(read_secret redis_password)"
-create rabbitmq.conf "default_user = planbase
+# derive NAME PASSWORD_NAME TEXT: creates a configuration file or a URL that contains a password. An existing one may
+# have been edited, so it is only reported if it has another password.
+derive() {
+  create "$1" "$3"
+  if [[ $(read_secret "$1") != *"$(read_secret "$2")"* ]]; then
+    echo "secrets/$1 lacks the password in secrets/$2. Unless you intend that, correct the file," \
+      'or delete it and run this script again.' >&2
+  fi
+}
+
+derive redis.conf redis_password "requirepass $(read_secret redis_password)"
+derive rabbitmq.conf rabbitmq_password "default_user = planbase
 default_pass = $(read_secret rabbitmq_password)"
 sentinel=":$(read_secret redis_password)@sentinel"
-create redis_sentinels "${sentinel}1:26379,${sentinel}2:26379,${sentinel}3:26379"
-create redis_url "redis://:$(read_secret redis_password)@redis:6379"
-create rabbitmq_url "amqp://planbase:$(read_secret rabbitmq_password)@broker:5672"
+derive redis_sentinels redis_password "${sentinel}1:26379,${sentinel}2:26379,${sentinel}3:26379"
+derive redis_url redis_password "redis://:$(read_secret redis_password)@redis:6379"
+derive rabbitmq_url rabbitmq_password "amqp://planbase:$(read_secret rabbitmq_password)@broker:5672"
 
 # to_urls USER:PASSWORD
 to_urls() { echo "https://$1@es01:9200,https://$1@es02:9200,https://$1@es03:9200"; }
