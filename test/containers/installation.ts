@@ -1,0 +1,131 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { planNumber } from '../support/plans.ts';
+import { until } from '../support/until.ts';
+import type { Engine } from './engine.ts';
+
+export const servers = ['redis', 'redis2', 'redis3'];
+export const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'];
+const api = 'http://127.0.0.1:8080';
+
+/** The installation in /planbase/compose as its operator and its clients use it. Compose reads its `.env`. */
+export function openInstallation(engine: Engine) {
+  const toPath = (name: string) => join(engine.root, 'planbase/compose', name);
+  const read = (name: string) => readFileSync(toPath(name), 'utf8').trim();
+  /** Runs commands in its folder, up to the first that fails. */
+  const shell = (commands: string) =>
+    engine.run(['bash', '-euo', 'pipefail', '-c', `cd /planbase/compose\n${commands}`]);
+
+  async function ask(service: string, command: string): Promise<string> {
+    const port = sentinels.includes(service) ? 26379 : 6379;
+    const cli = `REDISCLI_AUTH=$(cat /run/secrets/redis_password) redis-cli -p ${port} ${command}`;
+    return (await shell(`docker compose exec -T ${service} sh -c '${cli}'`)).trim();
+  }
+
+  /** Sends a request to a published port. Throws if nothing answers. */
+  async function send(url: string, ...options: string[]) {
+    const curl = ['curl', '--silent', '--show-error', '--max-time', '60', '--write-out', '%{http_code}'];
+    const output = await engine.runOutside([...curl, ...options, url]);
+    return { status: Number(output.slice(-3)), body: output.slice(0, -3) };
+  }
+
+  /** Each request gets a new token, because a new container of the identity provider has a new key. */
+  async function call(path: string, ...options: string[]) {
+    const form =
+      'grant_type=client_credentials&scope=plans:read+plans:write&org=example.com&subject=developer';
+    const client = `planbase-dev:${read('secrets/issuer_client_secret')}`;
+    const request = ['--header', 'host: issuer:9000', '--user', client, '--data', form];
+    const { body } = await send('http://127.0.0.1:9000/token', ...request);
+    return send(api + path, '--oauth2-bearer', JSON.parse(body).access_token, ...options);
+  }
+
+  const confirmed: string[] = [];
+  let attempts = 0;
+  /** Creates a new plan, and remembers it if that is confirmed. */
+  async function write(more: object = {}) {
+    const plan = { ...planNumber(`${++attempts}`), ...more };
+    const answer = await call('/v1/plans', '--json', JSON.stringify(plan));
+    if (answer.status === 201) confirmed.push(plan.objectId);
+    return answer;
+  }
+  const untilWritable = () =>
+    until('a write is confirmed', 120_000, async () => (await write()).status === 201);
+
+  const findPrimary = async () =>
+    (await ask('sentinel1', 'sentinel get-master-addr-by-name planbase')).split('\n')[0] ?? '';
+  const untilReplicated = () =>
+    until('the primary has two replicas', 120_000, async () => {
+      const info = await ask(await findPrimary(), 'info replication');
+      return info.match(/state=online/g)?.length === 2;
+    });
+
+  return {
+    read,
+    shell,
+    ask,
+    send,
+    call,
+    write,
+    untilReplicated,
+    save: (name: string, text: string) => writeFileSync(toPath(name), text),
+    visit: (path: string, address: string) => send(api + path, '--header', `x-forwarded-for: ${address}`),
+
+    /** Edits `.env`. */
+    set(values: Readonly<Record<string, string>>): void {
+      const others = read('.env')
+        .split('\n')
+        .filter((line) => !Object.hasOwn(values, line.split('=')[0] ?? ''));
+      const lines = Object.entries(values).map(([name, value]) => `${name}=${value}`);
+      writeFileSync(toPath('.env'), `${[...others, ...lines].join('\n')}\n`);
+    },
+
+    /** Returns the limit of each server, in bytes. */
+    readLimits: () =>
+      Promise.all(
+        servers.map(async (name) => Number((await ask(name, 'config get maxmemory')).split('\n')[1])),
+      ),
+
+    /** Keeps a client writing until the work has ended, and a write has been confirmed after it. */
+    async whileWriting(work: () => Promise<unknown>): Promise<void> {
+      let isWorking = true;
+      const writing = (async () => {
+        while (isWorking) {
+          // While containers are replaced, nothing answers.
+          await write().catch(() => undefined);
+          await Bun.sleep(200);
+        }
+      })();
+      try {
+        await work();
+      } finally {
+        isWorking = false;
+        await writing;
+      }
+      await untilWritable();
+    },
+
+    /** Kills the primary, and starts it again once another server takes writes. */
+    async failOver(): Promise<void> {
+      await untilReplicated();
+      for (const sentinel of sentinels)
+        await until(`${sentinel} knows the others`, 120_000, async () =>
+          (await ask(sentinel, 'sentinel ckquorum planbase')).startsWith('OK 3'),
+        );
+      const former = await findPrimary();
+      await shell(`docker compose kill ${former}`);
+      await until('a replica is the primary', 120_000, async () => (await findPrimary()) !== former);
+      await untilWritable();
+      await shell(`docker compose start ${former}`);
+      await untilReplicated();
+    },
+
+    /** Returns the confirmed plans that the store lacks. */
+    async listLost(): Promise<string[]> {
+      await untilWritable();
+      const { body } = await call('/v1/exports', '--fail');
+      const lines = body.trim().split('\n');
+      const stored = new Set(lines.map((line) => JSON.parse(line).objectId));
+      return confirmed.filter((id) => !stored.has(id));
+    },
+  };
+}
