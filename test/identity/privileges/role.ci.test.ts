@@ -8,12 +8,13 @@ import { checkAutomaticIndices } from '../../../src/maintenance/doctor/check-ela
 import { Names } from '../../../src/names.ts';
 import { makeFolder } from '../../support/at-end.ts';
 import { runCommand } from '../../support/command.ts';
+import { readBlock } from '../../support/manual.ts';
 import { startPlanbase } from '../../support/own-planbase.ts';
 import { actions } from './actions.ts';
 import { startSecuredNode } from './secured-node.ts';
 
 const names = new Names('secured');
-const { url, userUrl, asAdmin, denials } = await startSecuredNode(names.scope);
+const { url, userUrl, asAdmin, denials, readSecret, runInCompose } = await startSecuredNode(names.scope);
 
 async function createKey(role: object): Promise<string> {
   const response = await asAdmin('POST', '/_security/api_key', { name: 'test', role_descriptors: { role } });
@@ -115,4 +116,33 @@ test('a new API process is refused with a wrong key, or one for other indices', 
   const attempt = (key) => findNodeRefusal(openSearch([url], 30_000, names, key));
   expect(await attempt(btoa('no:key'))).toStartWith('Elasticsearch rejected the credentials. ');
   expect(await attempt(await createKey(toRole('other')))).toContain('lacks an Elasticsearch privilege. ');
+});
+
+// The last test, because the others use these passwords.
+test("the manual's steps change the passwords of Compose's users, and the old ones are refused", async () => {
+  const readPasswords = () => ({
+    planbase: new URL(readSecret('elasticsearch_urls').split(',')[0]).password,
+    kibana_system: readSecret('kibana_password'),
+    elastic: readSecret('elastic_password'),
+  });
+  const signIn = (passwords: Record<string, string>) =>
+    Promise.all(
+      Object.entries(passwords).map(async ([user, password]) => {
+        const headers = { authorization: `Basic ${btoa(`${user}:${password}`)}` };
+        return (await fetch(`${url}/_security/_authenticate`, { headers })).status;
+      }),
+    );
+  const countRevisions = async (user: string) =>
+    (await openSearch([user], 30_000, names).count({ index: names.history })).count;
+  const old = readPasswords();
+  expect(await signIn(old)).toEqual([200, 200, 200]);
+  const revisions = await countRevisions(userUrl);
+  expect(revisions).toBeGreaterThan(0);
+
+  // The superuser comes first, because the next start needs its new password.
+  for (const words of ['**superuser,**', '**Elasticsearch:**'])
+    await runInCompose(readBlock('maintain', 'Passwords with Compose', words));
+  expect(await signIn(old)).toEqual([401, 401, 401]);
+  expect(await signIn(readPasswords())).toEqual([200, 200, 200]);
+  expect(await countRevisions(userUrl.replace(old.planbase, readPasswords().planbase))).toBe(revisions);
 });

@@ -28,16 +28,30 @@ export async function startSecuredNode(prefix: string) {
     ES_JAVA_OPTS: '-Xms512m -Xmx512m -XX:TieredStopAtLevel=1',
     NAME_PREFIX: prefix,
   };
-  /** Runs a script with this machine's paths instead of those in its container. */
-  const runScript = (name: string) => {
-    const script = readFileSync(`compose/elasticsearch/${name}`, 'utf8')
+  /** Returns a script with this machine's paths instead of those in its container. */
+  const readScript = (name: string) =>
+    readFileSync(`compose/elasticsearch/${name}`, 'utf8')
       .replace(/^chown .*$/m, '')
       .replaceAll(' /certificates', ` ${home}/config/certificates`)
       .replaceAll('/run/secrets', `${folder}/secrets`)
       .replace('/instances.yml', $.escape(resolve('compose/elasticsearch/instances.yml')))
       .replace('/role.json', $.escape(resolve('src/es/role.json')))
       .replace('https://es01:9200/', `${url}/`);
-    return $`bash -c ${script}`.env({ ...env, TMPDIR: folder }).text();
+  const runScript = (name: string) => $`bash -c ${readScript(name)}`.env({ ...env, TMPDIR: folder }).text();
+  /** Runs an operator's commands. `exec` runs in the node's folder, and `up` runs the service elasticsearch-users. */
+  const runInCompose = (commands: string) => {
+    const docker = `docker() {
+      case "$*" in
+        'compose exec -T es01 '*) (cd home && "\${@:5}") ;;
+        'compose up '*) bash -c "$USERS_SCRIPT" ;;
+        *) return 1 ;;
+      esac
+    }`;
+    const script = `${docker}\n${commands.replaceAll('https://es01:9200', url)}`;
+    return $`bash -ec ${script}`
+      .cwd(folder)
+      .env({ ...env, USERS_SCRIPT: readScript('users.sh') })
+      .text();
   };
   const readSecret = (name: string) => readFileSync(join(folder, 'secrets', name), 'utf8').trim();
 
@@ -113,7 +127,14 @@ export async function startSecuredNode(prefix: string) {
     },
   });
   atEnd(() => proxy.stop(true));
-  return { url: proxy.url.origin, userUrl: `http://${username}:${own}@${proxy.url.host}`, asAdmin, denials };
+  return {
+    url: proxy.url.origin,
+    userUrl: `http://${username}:${own}@${proxy.url.host}`,
+    asAdmin,
+    denials,
+    readSecret,
+    runInCompose,
+  };
 }
 
 async function addStandIns(home: string): Promise<void> {
