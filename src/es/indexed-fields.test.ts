@@ -1,5 +1,4 @@
 import { expect, test } from 'bun:test';
-import { Compilation } from '../handlers/search/compilation.ts';
 import { properties } from './generation.ts';
 import { fieldGroups } from './indexed-fields.ts';
 
@@ -55,12 +54,13 @@ test('every field that was added to the index after 1.2.0 is listed in fieldsByM
   expect(withoutMarker, 'See "Add a searchable field" in CONTRIBUTING.md.').toEqual([]);
 });
 
-test('a search can require every marker without which it would silently find nothing', () => {
+test('a search can require every marker without which it would silently find nothing', async () => {
   // Without these two, a search takes a slower or an older form.
   const optional = ['tokens', 'entryForms'];
-  const compilation = new Compilation({ org: undefined, all: true });
+  // This folder may not import the handlers, so the test reads the declaration.
+  const compilation = await Bun.file(new URL('../handlers/search/compilation.ts', import.meta.url)).text();
   const unknown = fieldGroups.filter(
-    (group) => !optional.includes(group) && !(compilation[group] instanceof Set),
+    (group) => !optional.includes(group) && !compilation.includes(`readonly ${group} = new Set`),
   );
   expect(unknown, 'See step 3 of "Add a searchable field" in CONTRIBUTING.md.').toEqual([]);
 });
