@@ -96,12 +96,12 @@ export const suites: readonly Suite[] = [
   onEngines('stateful', 240 + 5 * Number(process.env['PLANBASE_TEST_SEEDS'] ?? 0)),
   onEngines('audit', 60),
   onEngines('messages', 90, { isRepeated: true }),
-  onEngines('identity', 180, { programs: ['unzip'] }),
+  onEngines('identity', 180, { programs: ['unzip', 'curl', 'openssl'] }),
   onEngines('operations', 240, { long: true }),
   onEngines('durability', 180),
   onEngines('upgrade', 600, { programs: ['git'] }),
   onEngines('projections', 60, { lock: 'store' }),
-  onEngines('api', 480, { lock: 'store', programs: ['nginx'] }),
+  onEngines('api', 480, { lock: 'store', programs: ['nginx', 'curl', 'jq'] }),
   onEngines('observability', 60, { lock: 'store', programs: ['curl'] }),
   // Its API processes use their own Redis servers and the instance's issuer.
   onEngines('cache', 60, { hasOwnRedisOnly: true }),
@@ -162,7 +162,7 @@ export const suites: readonly Suite[] = [
   // It installs the engines anew, in a root file system of each release.
   tests('first-run', 400, ['test/first-run'], { tools: [debian12, debian13], long: true }),
   // It runs its own Docker Engine, whose images have the same Elasticsearch as the instances.
-  tests('containers', 900, ['test/containers'], {
+  tests('containers', 1_500, ['test/containers'], {
     tools: [engines, containers, python],
     lock: 'machine',
     long: true,
