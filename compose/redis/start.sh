@@ -65,6 +65,8 @@ apply_password() {
     put 'sentinel sentinel-pass' "$password"
     put 'sentinel auth-pass planbase' "$password"
   else
+    # Valkey rewrites masterauth under this name.
+    sed -i '/^primaryauth /d' "$draft"
     put masterauth "$password"
   fi
   # When Redis rewrites the file, it adds this line with the password's hash, which overrides requirepass.

@@ -10,6 +10,7 @@ import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore } from '../../src/store/connection.ts';
 import { checkDurability, listMissingReplicas, listWarnings } from '../../src/store/durability.ts';
 import { runCommand } from '../support/command.ts';
+import { readSection } from '../support/manual.ts';
 import { freePort } from '../support/ports.ts';
 import { until } from '../support/until.ts';
 import { readRevision, request } from './own-store.ts';
@@ -136,7 +137,7 @@ test("doctor's commands cure a full Redis, also after a failover and a restart",
 
 test("the manual's steps change the password in files that Redis has rewritten", async () => {
   const revision = await createOnceConfirmed('old-password');
-  const change = String.raw`/^user default /d; s/^(requirepass|masterauth|sentinel sentinel-pass|sentinel auth-pass planbase) .*/\1 NEW/`;
+  const [, change] = /sed -i -E '(.*)' FILE/.exec(readSection('maintain', 'Passwords with systemd'));
   for (const file of [...sentinels, ...servers]) await stop(file);
   await $`sed -i -E ${change} ${sentinels} ${servers}`;
   for (const file of [...servers, ...sentinels]) start(file);
