@@ -255,17 +255,14 @@ export const isFault = (cell: Cell | undefined): boolean =>
 export const findCellNotation = (cell: Cell, notation: Notation): Notation =>
   typeof cell === 'string' || isMarked(cell) ? notation : exact;
 
-/** Whether a value has no number and no yes or no. Even the price `Not covered` has one. */
-const isText = (value: unknown): boolean =>
+/** Whether a value has this type, or contains one that has, as a price and a limit contain numbers. */
+const contains = (value: unknown, type: 'number' | 'boolean'): boolean =>
   typeof value === 'object' && value !== null
-    ? Object.values(value).every(isText)
-    : typeof value !== 'number' && typeof value !== 'boolean';
+    ? Object.values(value).some((part) => contains(part, type))
+    : typeof value === type;
 
-/** Whether a value is a number, or contains one, as a price and a limit do. */
-const hasNumber = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null
-    ? Object.values(value).some(hasNumber)
-    : typeof value === 'number';
+/** Whether a value has no number and no yes or no. Even the price `Not covered` has one. */
+const isText = (value: unknown): boolean => !contains(value, 'number') && !contains(value, 'boolean');
 
 const priceParts = ['copay', 'coinsurance'] as const;
 
@@ -294,7 +291,7 @@ export function explainCell(cell: Cell, parse: Parse<unknown>, notation: Notatio
   const number = text.match(/\d+(?:[.,]\d+)*/g)?.find((each) => each.includes(',') || isEither(each));
   if (number === undefined || parse(text, notation) !== undefined) return undefined;
   const plain = number.replaceAll(isEither(number) ? /[.,]/g : ',', '');
-  if (!hasNumber(parse(text.replace(number, plain), notation))) return undefined;
+  if (!contains(parse(text.replace(number, plain), notation), 'number')) return undefined;
   return explainSeparator(number);
 }
 

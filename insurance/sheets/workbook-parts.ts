@@ -75,9 +75,8 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   const runs = new Map<number, readonly Run[]>();
   await read(pathOf('sharedStrings'), collectStrings(strings, runs), maxStringsMiB);
   const formats: string[] = [];
-  await read(pathOf('styles'), collectFormats(formats));
   const struckStyles = new Set<number>();
-  await read(pathOf('styles'), collectStruckStyles(struckStyles));
+  await read(pathOf('styles'), collectStyles(formats, struckStyles));
   const date1904 = settings.some((each) => isTrue(each['date1904']));
   const isCalculated = !calculation.some((each) => isTrue(each['fullCalcOnLoad']));
   return { sheets, strings, runs, struckStyles, formats, date1904, isCalculated };
@@ -180,38 +179,24 @@ function findBuiltInFormat(id: number): string {
   return 'General';
 }
 
-function collectFormats(formats: string[]): XmlListener {
-  const custom = new Map<string | undefined, string>();
-  // Only `numFmts` and `cellXfs` are read, because named styles and conditional formats use the same element names.
-  let section = '';
-  return {
-    open(name, attributes) {
-      if (name === 'numFmts' || name === 'cellXfs') section = name;
-      if (section === '') return;
-      const { numFmtId = '0', formatCode = 'General' } = attributes();
-      if (name === 'numFmt') custom.set(numFmtId, decodeXml(formatCode));
-      if (name === 'xf') formats.push(custom.get(numFmtId) ?? findBuiltInFormat(Number(numFmtId)));
-    },
-    close(name) {
-      if (name === section) section = '';
-    },
-  };
-}
+/** Only these parts of the styles are read, because named styles and conditional formats use the same element names. */
+const styleSections = ['numFmts', 'fonts', 'cellXfs'];
 
-function collectStruckStyles(struckStyles: Set<number>): XmlListener {
+function collectStyles(formats: string[], struckStyles: Set<number>): XmlListener {
+  const custom = new Map<string | undefined, string>();
   const isFontStruck: boolean[] = [];
-  let style = 0;
-  // Conditional formats have fonts, too, and named styles have `xf` elements.
   let section = '';
   return {
     open(name, attributes) {
-      if (name === 'fonts' || name === 'cellXfs') section = name;
-      if (section === 'fonts' && name === 'font') isFontStruck.push(false);
-      if (section === 'fonts' && name === 'strike')
-        isFontStruck[isFontStruck.length - 1] = isTrue(attributes()['val'] ?? 'true');
-      if (section !== 'cellXfs' || name !== 'xf') return;
-      if (isFontStruck[Number(attributes()['fontId'] ?? 0)]) struckStyles.add(style);
-      style++;
+      if (styleSections.includes(name)) section = name;
+      if (section === '') return;
+      const { numFmtId = '0', formatCode = 'General', fontId = '0', val = 'true' } = attributes();
+      if (name === 'numFmt') custom.set(numFmtId, decodeXml(formatCode));
+      if (name === 'font') isFontStruck.push(false);
+      if (name === 'strike') isFontStruck[isFontStruck.length - 1] = isTrue(val);
+      if (name !== 'xf') return;
+      if (isFontStruck[Number(fontId)]) struckStyles.add(formats.length);
+      formats.push(custom.get(numFmtId) ?? findBuiltInFormat(Number(numFmtId)));
     },
     close(name) {
       if (name === section) section = '';

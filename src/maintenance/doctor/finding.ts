@@ -1,3 +1,5 @@
+import { toShellWord } from '../../lib/shell-word.ts';
+
 /** A problem that `doctor` has found and that needs action, such as a setting that is unsafe for production. */
 export interface Finding {
   readonly part: 'redis' | 'rabbitmq' | 'elasticsearch' | 'issuer' | 'planbase';
@@ -20,6 +22,5 @@ export function isAtLeast(version: string, [major, minor]: readonly [number, num
 
 /** Returns the option with which curl and redis-cli trust the CAs in a file, quoted for a shell if it needs that. */
 export function toCaOption(caFile: string | undefined): string[] {
-  if (caFile === undefined) return [];
-  return ['--cacert', /^[\w/.-]+$/.test(caFile) ? caFile : `'${caFile.replaceAll("'", `'\\''`)}'`];
+  return caFile === undefined ? [] : ['--cacert', toShellWord(caFile)];
 }
