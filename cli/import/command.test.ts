@@ -173,6 +173,15 @@ test.each([
   expect(/quote/i.test(output)).toBe(mentionsQuotes);
 });
 
+test.each([[[]], [['--wait']], [['--replace']], [['--replace', '--wait']]])(
+  'exits with 1 if only the middle plan is refused, with the options %j',
+  async (options) => {
+    const plans = [planNumber('1'), { ...planNumber('2'), planType: 7 }, planNumber('3')];
+    expect(await run(JSON.stringify(plans), ...options)).toMatchObject({ code: 1 });
+    expect(bodies()).toEqual([plans[0], plans[2]]);
+  },
+);
+
 test('replaces plans that have exchanged their objects', async () => {
   const [first, second, third] = [planNumber('1'), planNumber('2'), planNumber('3')];
   expect(await run(JSON.stringify([first, second, third], null, 2))).toMatchObject({ code: 0 });

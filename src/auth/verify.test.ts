@@ -194,6 +194,21 @@ describe("the issuer's keys", () => {
     expect(await verify(await signed())).toMatchObject({ subject: 's' });
   });
 
+  test('that are removed while a token is being verified do not leave that token in the cache', async () => {
+    const keys = new IssuerKeys({ issuer: issuer.url, refreshMs: 20, keepMs: 3_600_000 }, logger);
+    const verify = make({}, cache, { keys });
+    const [slow, other] = [await signed(), `Bearer ${await issuer.sign({ sub: 'other' })}`];
+    const { find } = keys;
+    using _find = spyOn(keys, 'find').mockImplementationOnce(async (...args) => {
+      const key = await find(...args);
+      await issuer.rotate({ keep: false });
+      await until('the key is removed', 20_000, async () => 'code' in (await verify(other)));
+      return key;
+    });
+    expect(await verify(slow)).toMatchObject({ subject: 's' });
+    expect(await verify(slow)).toMatchObject({ code: 'invalid-token' });
+  });
+
   test('verify tokens of both keys during a rotation, with or without a key id', async () => {
     const verify = make({ refreshMs: 20 }, cache);
     const old = await signed();

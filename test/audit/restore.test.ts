@@ -156,6 +156,19 @@ test('a folder keeps the revisions that the history has lost, and restore --hist
   expect({ history: await readHistory(), stored: await readPlans() }).toEqual({ history, stored });
 });
 
+test('a folder keeps its only copy of a change, even if the history has nothing to add', async () => {
+  const own = await startWithPlans();
+  const { folder, backUp, readHistory } = own;
+  const onlyChange = (await readHistory()).at(-1);
+  await backUp();
+  await own.trimStream();
+  const history = await readHistory();
+  await own.dropFromHistory(onlyChange.plan, onlyChange.revision);
+  expect(await backUp()).toEqual(complete);
+  expect((await own.run('restore', folder, '--history')).code).toBe(0);
+  expect(await readHistory()).toEqual(history);
+});
+
 test('a backup does not replace a folder with one write that both engines have lost', async () => {
   const own = await startWithPlans();
   const { folder, run, backUp } = own;

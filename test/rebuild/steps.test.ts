@@ -4,6 +4,7 @@ import { moveAlias } from '../../src/es/alias.ts';
 import { mappingHash } from '../../src/es/generation.ts';
 import { listAliased, listIndices } from '../../src/es/indices.ts';
 import { reconcileIndices } from '../../src/maintenance/drift/index-reconciler.ts';
+import { isClean } from '../../src/maintenance/rebuild/check-generation.ts';
 import { runSteps } from '../../src/maintenance/rebuild/rebuild-steps.ts';
 import { readGenerations } from '../../src/store/indexing/generations.ts';
 import { readRebuild, requestRebuild } from '../../src/store/indexing/rebuild.ts';
@@ -101,4 +102,19 @@ test('rebuild fails, and keeps the old index, if only the new one rejects a plan
   await finish();
   expect(await rebuilding).toEqual(saying(1, 'rejected: plan "b"'));
   await expectLive(live);
+});
+
+test('a document that the new index lacks is noticed, although another plan of its bucket is changing', async () => {
+  const { next } = await begin();
+  await fill();
+  await removeDocument(next, await readDocument(next, plans[1].planCostShares.objectId, 'b'));
+  const neighbor = 'neighbor-307';
+  await engines.put(planNamed(neighbor));
+  const readBucket = (plan: string) => store.redis.hget(names.key(`plan:${plan}`), 'bucket');
+  expect(await readBucket(neighbor)).toBe(await readBucket('b'));
+  expect(await isClean(deps, await readRebuild(store), new AbortController().signal)).toBe(false);
+  await index(neighbor);
+  await fill();
+  await finish();
+  await expectLive(next);
 });

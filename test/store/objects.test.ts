@@ -65,3 +65,23 @@ test.each([1, 2, 3])('an object that returns is not removed from the index if %d
   await replace(['p', returning], '3');
   expect(await leaving()).toEqual(others);
 });
+
+// Redis looks up the owners of 1,000 objects at a time.
+test.each([999, 1_000, 1_001, 2_000, 2_001])(
+  "a large plan cannot take another plan's object as its object number %d",
+  async (number) => {
+    const objects = ['p', ...list(0, 2_000)];
+    const taken = objects[number - 1];
+    await own.create('owner', { objects: ['owner', taken] });
+    expect((await own.send('p', { operation: 'create', objects })).outcome).toBe('object-owned');
+    expect((await own.transact([['p', { objects }]])).outcome).toBe('refused');
+    expect(await owned()).toEqual([taken, 'owner']);
+  },
+);
+
+test('a large plan owns every one of its objects, and gives up every one that it removes', async () => {
+  await replace(['p', ...list(0, 2_001)]);
+  expect(await owned()).toEqual([...list(0, 2_001), 'p'].toSorted());
+  await replace(['p'], '{"version":2}');
+  expect(await owned()).toEqual(['p']);
+});
