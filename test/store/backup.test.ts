@@ -352,3 +352,23 @@ test('a backup fails if Redis loses its data meanwhile', async () => {
   await create('a');
   await expect(read(() => store.redis.flushall())).rejects.toThrow('Redis lost changes');
 });
+
+test('a backup has the plans and changes that exceed the bytes left in their pages', async () => {
+  // A page has 1 MiB. The second large plan does not fit, although the plan after it would.
+  const sizes = { a: 600_000, b: 1, c: 600_000, d: 1, e: 1 };
+  for (const [plan, size] of Object.entries(sizes))
+    await create(plan, { body: JSON.stringify('x'.repeat(size)) });
+  const list = async () => (await read()).map(({ kind, plan }) => `${kind} ${plan}`);
+  expect(await list()).toEqual(['change a', 'change b', 'change c', 'change d', 'change e']);
+  await trimAll();
+  expect(await list()).toEqual(['change e', 'plan a', 'plan b', 'plan c', 'plan d']);
+});
+
+test('a backup has all pages of idempotency keys', async () => {
+  const value = JSON.stringify({ answer: { revision: await create('p') } });
+  // A scan looks at about 1,000 keys at a time.
+  const keys = Array.from({ length: 1_500 }, (_, number) => `k${number}`);
+  await store.redis.mset(keys.flatMap((key) => [store.names.key(`idempotency:${key}`), value]));
+  const records = (await read()).filter(({ kind }) => kind === 'key');
+  expect(new Set(records.map(({ name }) => name))).toEqual(new Set(keys));
+});

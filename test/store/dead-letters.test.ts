@@ -163,3 +163,11 @@ test('the command redrives and drops only the letters that it is given, and says
   expect(await ids()).toEqual([readId(2), readId(4)]);
   expect((await claim(store, 10, 60_000)).plans.toSorted()).toEqual(['fifth', 'first']);
 });
+
+test('redrives all pages of dead letters, even after a page of unreadable ones', async () => {
+  const bounds = { ...wide, deadLetters: 1_000 };
+  const numbers = Array.from({ length: 401 }, (_, number) => number);
+  await Promise.all(numbers.slice(0, 200).map((number) => put(number, {}, bounds)));
+  await Promise.all(numbers.slice(200).map((number) => put(number, { plan: `p${number}` }, bounds)));
+  expect(await redriveDeadLetters(store, undefined)).toBe(201);
+});

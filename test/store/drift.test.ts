@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { compare } from '../../src/maintenance/audit/compare.ts';
 import { runUnderLease } from '../../src/maintenance/drift/lease.ts';
 import { Names } from '../../src/names.ts';
 import { readHead } from '../../src/store/feed/exports.ts';
@@ -13,6 +14,8 @@ import {
 } from '../../src/store/indexing/drift.ts';
 import { requestRepairs } from '../../src/store/indexing/repair.ts';
 import { Waits } from '../../src/store/indexing/waits.ts';
+import { listIds, planNumber } from '../support/plans.ts';
+import { markRevisions } from '../support/store.ts';
 import { until } from '../support/until.ts';
 import { everyone, startStore } from './own-store.ts';
 
@@ -112,4 +115,22 @@ test('a process keeps its lease after a failed round, and releases it when it en
   });
   expect(takenOver).toEqual([false, false]);
   await until('another process has the lease', 10_000, takeOver);
+});
+
+test('an audit reports all pages of missing documents and revisions', async () => {
+  // A page has 200 plans or revisions, and a request has 1,000 documents.
+  const plans = Array.from({ length: 201 }, (_, number) => planNumber(`${number}`));
+  const revisions = await Promise.all(
+    plans.map((plan) => create(plan.objectId, { body: JSON.stringify(plan) })),
+  );
+  await markPlans(...plans.map(({ objectId }) => objectId));
+  await markRevisions(store, revisions);
+  // Without indices, the audit asks Elasticsearch nothing else.
+  const search = { names: store.names, indices: { exists: async () => false } };
+  const options = { index: store.names.plans, history: true, pauseMs: 0, onFinding() {} };
+  const { findings } = await compare({ store, search }, options);
+  expect(findings).toMatchObject({
+    missing: plans.flatMap((plan) => listIds(plan)).length,
+    'missing-revision': 201,
+  });
 });

@@ -112,3 +112,11 @@ test('an export gives up its slot if its client cancels it, or reads nothing', a
   const token = `${revisions.at(-1)}.${revisions[199]}`;
   expect(mark).toMatchObject({ token, problem: { type: 'urn:planbase:problem:stalled' } });
 });
+
+test('an export has the plans that exceed the bytes left in their pages', async () => {
+  // A page has 256 KiB, so the first of these needs one to itself.
+  for (const [index, size] of [300_000, 1, 200_000, 200_000, 1].entries())
+    revisions.push(await create(`sized-${index}`, { body: JSON.stringify({ text: 'x'.repeat(size) }) }));
+  const lines = (await readPieces({ hasRevisions: true })).join('').trimEnd().split('\n');
+  expect(lines.map((line) => `${JSON.parse(line).revision}`)).toEqual(revisions);
+});

@@ -4,14 +4,16 @@ import { acknowledge, ensureGroup, group, readNew, trim } from '../../src/store/
 import {
   claimRevisions,
   markHistory,
+  mayHaveRejected,
   readRevision,
   untilAwaited,
   untilChanged,
 } from '../../src/store/indexing/history.ts';
+import { noteHistory, readKnown } from '../../src/store/indexing/index-loss.ts';
 import { readPipeline, writeGauges } from '../../src/store/indexing/pipeline.ts';
 import { mark } from '../../src/store/indexing/projection.ts';
 import { Waits } from '../../src/store/indexing/waits.ts';
-import { markRevisions } from '../support/store.ts';
+import { markRevisions, pendingRevisions, rejectRevision } from '../support/store.ts';
 import { callerOf, everyone, startStore } from './own-store.ts';
 
 const { redis, store, create, remove, read, indexing, relayAll } = await startStore();
@@ -223,4 +225,14 @@ test('the pipeline reports the sizes of backlogs, stream and queues', async () =
   const trimmed = await readPipeline(store);
   expect(trimmed).toMatchObject({ stream: { entries: 1 }, relay: { waiting: 0 }, history: { pending: 0 } });
   expect(trimmed.stream.bytes).toBeWithin(10_000, 10_500);
+});
+
+test('all pages of rejected revisions count as missing, and are retried for a new index', async () => {
+  const revisions = await Promise.all(Array.from({ length: 500 }, (_, number) => create(`p${number}`)));
+  revisions.push(await create('last'));
+  await Promise.all(revisions.map((revision) => rejectRevision(store, revision)));
+  expect(await mayHaveRejected(store, 'last', 0, Number.MAX_SAFE_INTEGER)).toBe(true);
+  await noteHistory(store, await readKnown(store), 'new');
+  await claim(1);
+  expect(await pendingRevisions(store)).toEqual(revisions.toSorted());
 });

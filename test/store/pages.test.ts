@@ -4,6 +4,9 @@ import { readKnown, replaceLive } from '../../src/store/indexing/index-loss.ts';
 import { readPipeline } from '../../src/store/indexing/pipeline.ts';
 import { readPresent } from '../../src/store/indexing/projection.ts';
 import { closeRebuild, readRebuild } from '../../src/store/indexing/rebuild.ts';
+import { filterPendingRepairs, requestRepairs } from '../../src/store/indexing/repair.ts';
+import { readUnindexed } from '../../src/store/markets.ts';
+import { readManyIndexing } from '../../src/store/reads.ts';
 import { claim, readPlans } from '../support/store.ts';
 import { startStore } from './own-store.ts';
 
@@ -124,4 +127,14 @@ test('a redelivered message reads all removed objects', async () => {
     Object.keys((await readPlans(store, ['p'], redelivered))[0]?.leaving ?? {});
   expect(await readLeaving(false)).toEqual(['b']);
   expect((await readLeaving(true)).toSorted()).toEqual(['a', 'b']);
+});
+
+// `erase` would delete the current revision of a plan that `readManyIndexing` leaves out.
+test('reads the progress of all pages of plans, and requests their repairs', async () => {
+  const revisions = await Promise.all(plans.map((plan) => create(plan)));
+  const states = await readManyIndexing(store, plans);
+  expect(plans.map((plan) => `${states.get(plan)?.committed}`)).toEqual(revisions);
+  expect(await readUnindexed(store, 'o')).toEqual(new Set(plans));
+  expect(await requestRepairs(store, plans.slice(1))).toBe(1_199);
+  expect(await filterPendingRepairs(store, plans)).toEqual(plans.slice(1));
 });
