@@ -16,15 +16,25 @@ const ofEightOrgs = await Promise.all(
   ofOneOrg.map((_, at) => authorize({ org: `${at}.example`, scope: 'plans:read plans:admin' })),
 );
 
+/**
+ * Selecting paths parses each plan, which leaves more garbage than the responses hold. How much of it piles up depends
+ * on the collector's timing. These options of JavaScriptCore collect all of it after every 16 MiB instead.
+ */
+const steadyCollector = {
+  BUN_JSC_gcMaxHeapSize: `${16 * 2 ** 20}`,
+  BUN_JSC_useGenerationalGC: '0',
+  BUN_JSC_useConcurrentGC: '0',
+};
+
 test.each([
-  ['whole plans by one organization', 64, ofOneOrg, true],
-  ['whole plans by eight organizations', 256, ofEightOrgs, true],
-  ['selected paths by eight organizations', 256, ofEightOrgs, ['planName', 'benefits']],
+  ['whole plans by one organization', 64, ofOneOrg, true, {}],
+  ['whole plans by eight organizations', 256, ofEightOrgs, true, {}],
+  ['selected paths by eight organizations', 150, ofEightOrgs, ['planName', 'benefits'], steadyCollector],
 ])(
   'eight simultaneous searches for 19 MiB of %s take less than %d MiB',
-  async (title, budgetMiB, callers, _source) => {
+  async (title, budgetMiB, callers, _source, collector) => {
     // Under test, a process also parses each of its responses. With a cache, it would already have the plans.
-    const api = await planbase.start('api', { NODE_ENV: 'production', CACHE_BYTES: '0' });
+    const api = await planbase.start('api', { NODE_ENV: 'production', CACHE_BYTES: '0', ...collector });
     const search = async (headers, size) => {
       const response = await call('POST', '/v1/elastic/plans/_search', {
         base: api.url,
