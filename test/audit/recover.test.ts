@@ -1,6 +1,7 @@
 /** `recover` overwrites plans. test/operations/losses.long.test.ts also runs it beside Planbase's processes. */
 import { expect, test } from 'bun:test';
 import { changedMeanwhile, writeBack } from '../../src/maintenance/backup/recover.ts';
+import { accept } from '../../src/maintenance/losses/settle.ts';
 import { readBounds } from '../../src/maintenance/losses/survey.ts';
 import { countLostPlans } from '../../src/maintenance/losses/watch.ts';
 import { readHead } from '../../src/store/feed/exports.ts';
@@ -123,7 +124,11 @@ test('does not overwrite a plan that has changed since its loss was found', asyn
   const { store, put, read, readHistory } = await startAndLose((engines) => engines.put(edit(b)));
   const [stored, document] = (await readHistory()).filter(({ plan }) => plan === 'b');
   const later = withCosts(b, { copay: 2 });
-  await put(later);
-  expect(await writeBack(store, { document, stored: `${stored.revision}` })).toEqual(changedMeanwhile);
+  const loss = { document, stored: `${stored.revision}` };
+  // They share a connection, so the edit arrives between the two commits of `writeBack`.
+  const [overtaken] = await Promise.all([writeBack(store, loss), put(later)]);
+  expect(overtaken).toEqual(changedMeanwhile);
+  expect(await writeBack(store, loss)).toEqual(changedMeanwhile);
+  expect(await accept.settle(store, loss)).toEqual(changedMeanwhile);
   expect(await read('b')).toEqual(later);
 });

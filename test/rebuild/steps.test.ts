@@ -4,6 +4,7 @@ import { moveAlias } from '../../src/es/alias.ts';
 import { mappingHash } from '../../src/es/generation.ts';
 import { listAliased, listIndices } from '../../src/es/indices.ts';
 import { reconcileIndices } from '../../src/maintenance/drift/index-reconciler.ts';
+import { dropLeftovers } from '../../src/maintenance/drift/leftovers.ts';
 import { isClean } from '../../src/maintenance/rebuild/check-generation.ts';
 import { runSteps } from '../../src/maintenance/rebuild/rebuild-steps.ts';
 import { readGenerations } from '../../src/store/indexing/generations.ts';
@@ -77,7 +78,10 @@ test('the old index stays until the new one has every document, and has the alia
     ),
   );
   await expectLive(live, next);
+  const listed = await listIndices(search);
   await finish();
+  // The cleanup must also spare an index that has become live since it was listed.
+  await dropLeftovers(deps, listed);
   await expectLive(next);
 });
 
