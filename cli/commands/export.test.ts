@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makePlan } from '../../insurance/rules/document/make.ts';
 import { planNumber } from '../../test/support/plans.ts';
+import { exportPlans } from './export.ts';
+import { runQuietly } from './run-quietly.fixture.ts';
 
 const plans = [2025, 2026].map((planYear) =>
   makePlan('example.com', {
@@ -78,3 +80,16 @@ test('leaves nothing behind when an export is incomplete', async () => {
     output: expect.stringContaining('plans.xlsx'),
   });
 }, 120_000);
+
+test('a failed export keeps the earlier file', async () => {
+  using refusing = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    fetch: () => Response.json({ detail: 'Not allowed.' }, { status: 403 }),
+  });
+  const file = join(folder, 'earlier.ndjson');
+  await Bun.write(file, 'earlier');
+  const args = ['--url', refusing.url.origin, '--token', 'token', '--out', file];
+  await expect(runQuietly(exportPlans, ...args)).rejects.toThrow(/403|Not allowed/);
+  expect(await readFile(file, 'utf8')).toBe('earlier');
+});

@@ -251,6 +251,15 @@ test('reports an incomplete export', async () => {
   });
 });
 
+test('an incomplete export also fails with --dry-run and --out', async () => {
+  const cut = `${JSON.stringify(planNumber('1'))}\n{"token":"1.1"}\n`;
+  for (const options of [['--dry-run'], ['--out', join(folder, 'cut.ndjson')]])
+    expect(await run(cut, ...options)).toMatchObject({
+      code: 1,
+      output: expect.stringContaining('incomplete export'),
+    });
+});
+
 test('import refuses standard input together with a file', () => {
   const args = ['cli/main.ts', 'import', '-', 'plans.ndjson'];
   const { exitCode, stderr } = Bun.spawnSync([process.execPath, ...args]);
