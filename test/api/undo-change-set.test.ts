@@ -1,10 +1,12 @@
 import { expect, test } from 'bun:test';
+import { runQuietly } from '../../cli/commands/run-quietly.fixture.ts';
+import { undo as undoCommand } from '../../cli/commands/undo.ts';
 import { Undo } from '../../insurance/plan-files/change-sets/undo.ts';
 import { describeUndo } from '../../src/client/change-sets/describe.ts';
 import { listChangeSets, listWrites } from '../../src/client/change-sets/history.ts';
 import { newUndoId } from '../../src/client/change-sets/names.ts';
 import { readUndone, toListed } from '../../src/client/change-sets/undone.ts';
-import { call } from '../support/planbase.ts';
+import { api, call } from '../support/planbase.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';
 import { whenVisible } from '../support/when-visible.ts';
 
@@ -302,4 +304,18 @@ test('checks more plans than a transaction holds before it undoes the first', as
   await edit([outsider], outsider);
   expect(await undo()).toMatchObject({ deleted: 50, restored: 1 });
   expect((await read(giver.objectId)).plan).toEqual(giver);
+});
+
+test('the command exits with 1 if only the middle plan cannot be undone', async () => {
+  const { transact, variants, edit, names, inSet, authorized, openUndo } = await open();
+  const plans = [10, 11, 12].map((number) => variants(number, { planName: 'Right' })[0]);
+  await transact(plans.map((plan) => put(plan)));
+  await edit(plans, { planName: 'Wrong' }, inSet);
+  await edit([plans[1]], { planName: 'Later' });
+  // This waits until the history has the change set.
+  await openUndo();
+  const args = ['wrong', '--url', api, '--token', authorized.authorization.replace('Bearer ', '')];
+  expect(await runQuietly(undoCommand, ...args)).toBe(1);
+  expect(await runQuietly(undoCommand, ...args, '--write')).toBe(1);
+  expect(await names(plans)).toEqual(['Right', 'Later', 'Right']);
 });
