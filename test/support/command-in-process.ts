@@ -1,8 +1,7 @@
 import { expect, spyOn } from 'bun:test';
 import { maintenanceCommands } from '../../src/commands/all.ts';
 import { runProgram } from '../../src/commands/program.ts';
-
-const signals = ['SIGTERM', 'SIGINT'] as const;
+import { restoreSignalsLater } from './signal-listeners.ts';
 
 /**
  * Runs a command like `erase` in this process, which takes a fraction of the time of `runCommand`. Returns its exit code,
@@ -13,16 +12,12 @@ export async function runInProcess(args: readonly string[], env: Readonly<Record
   const spies = (['log', 'error'] as const).map((name) =>
     spyOn(console, name).mockImplementation((text) => void lines.push(text)),
   );
-  const listeners = new Set(signals.flatMap((signal) => process.listeners(signal)));
+  using _signals = restoreSignalsLater();
   try {
     const code = await runProgram({ name: 'planbase', commands: maintenanceCommands }, args, env);
     return { code, said: lines.join('\n') };
   } finally {
     for (const spy of spies) spy.mockRestore();
-    // A command catches these signals for the rest of its process, which could then not be interrupted.
-    for (const signal of signals)
-      for (const listener of process.listeners(signal))
-        if (!listeners.has(listener)) process.off(signal, listener);
   }
 }
 
