@@ -94,7 +94,7 @@ export const suites: readonly Suite[] = [
   onEngines('self-repair', 90),
   onEngines('rebuild', 210),
   onEngines('stateful', 240 + 5 * Number(process.env['PLANBASE_TEST_SEEDS'] ?? 0)),
-  onEngines('audit', 60),
+  onEngines('audit', 210),
   onEngines('messages', 90, { isRepeated: true }),
   onEngines('identity', 180, { programs: ['unzip', 'curl', 'openssl'] }),
   onEngines('operations', 240, { long: true }),

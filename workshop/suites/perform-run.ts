@@ -50,8 +50,8 @@ export async function performRun(
   const { scope, elasticsearch } = selection.options;
   const external = new Set<Service>(elasticsearch === undefined ? [] : ['elasticsearch']);
   const listNeeded = (each: Chosen) => listPrograms(each, instance, external);
-  const mayLeaveOut = scope === undefined && selection.operands.length === 0;
-  const { possible, leftOut } = fitToMachine(choose(selection, instance), listNeeded, mayLeaveOut);
+  const isDefaultRun = scope === undefined && selection.operands.length === 0;
+  const { possible, leftOut } = fitToMachine(choose(selection, instance), listNeeded, isDefaultRun);
   const stages = toStages(possible, record, env);
   const all = stages.flatMap(({ suites }) => suites);
   const takenOver = takeOver(record, all);
@@ -81,7 +81,7 @@ export async function performRun(
     recordResult(instance, record, result);
   };
   const remaining = stages.map((stage) => keepSuites(stage, isNotIn(settled)));
-  await runAll(remaining, { instance, signal, startByMs, onResult });
+  await runAll(remaining, { instance, signal, startByMs, isDefaultRun, onResult });
 
   record.isComplete = !signal.aborted && results.every(([, result]) => hasPassed(result));
   saveRecord(instance, record);

@@ -26,8 +26,11 @@ const settings = {
   STREAM_KEEP_MS: '86400000',
 };
 
-/** A suite mostly waits for one process at a time, or for a timer, so two cores need this many. */
-const slots = 4;
+/**
+ * How many suites run at once. A suite mostly waits for one process at a time, or for a timer, so two cores need this
+ * many. The default tests wait the most, because few of them start a browser or store many plans.
+ */
+const slots = { inDefaultRun: 5, otherwise: 4 };
 
 interface TestRun {
   /** The test instance, which is started if a suite needs it. */
@@ -35,6 +38,8 @@ interface TestRun {
   readonly signal: AbortSignal;
   /** Long suites start before this time of `performance.now()`; later ones are skipped. Default: no limit. */
   readonly startByMs?: number;
+  /** Whether neither a scope such as `--ci` nor any suite or file was chosen. */
+  readonly isDefaultRun?: boolean;
   onResult(result: Result): void;
 }
 
@@ -45,7 +50,7 @@ interface TestRun {
  */
 export async function runAll(stages: readonly Stage[], testRun: TestRun): Promise<void> {
   const { signal, onResult, startByMs = Number.POSITIVE_INFINITY } = testRun;
-  const queue = new SuiteQueue(slots);
+  const queue = new SuiteQueue(testRun.isDefaultRun ? slots.inDefaultRun : slots.otherwise);
   const isTooLate = ({ isExtra }: Chosen) => isExtra && performance.now() > startByMs;
   /** Resolves with whether any suite has failed. */
   const enqueue = async (stage: Stage) => {
