@@ -2,6 +2,7 @@ import { expect, test } from 'bun:test';
 import { call } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { createPlans } from '../support/searchable.ts';
+import { makeOrg } from './own-org.ts';
 
 const suffix = unique();
 const { objectId, _org, planCostShares, ...plan } = planNumber(suffix);
@@ -164,4 +165,23 @@ test.each([
   const response = await call('POST', '/v1/search', { body: { query, ...options } });
   const { hits } = await response.json();
   expect({ found: hits.length, omitted: response.headers.get('omitted-relations') }).toEqual(expected);
+});
+
+test('a plan has at most three highlights, even if both its services and its benefits match', async () => {
+  const own = await makeOrg();
+  const linkedPlanServices = [1, 2].map((number) => ({
+    ...own.object(`link${number}`, 'planservice'),
+    linkedService: { ...own.object(`service${number}`, 'service'), name: 'Eye exam' },
+    planserviceCostShares: { ...own.object(`shares${number}`, 'membercostshare'), copay: 5, deductible: 0 },
+  }));
+  const benefits = [1, 2].map((number) => ({
+    ...own.object(`benefit${number}`, 'benefit'),
+    name: 'Eye care',
+    covered: true,
+  }));
+  await createPlans([own.plan('elm', { linkedPlanServices, benefits })], own.headers);
+  const response = await call('GET', '/v1/plans?q=eye', { headers: own.headers });
+  expect(await response.json()).toMatchObject({
+    items: [{ highlights: ['<em>Eye</em> exam', '<em>Eye</em> exam', '<em>Eye</em> care'] }],
+  });
 });

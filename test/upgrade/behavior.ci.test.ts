@@ -15,7 +15,13 @@ import { Client } from './behavior/client.ts';
 import { listDifferences } from './behavior/differences.ts';
 import { expectedSince, missesWritesAfter } from './behavior/expected.ts';
 import { searchPlanIndex } from './behavior/plan-searches.ts';
-import { correctedSearches, largestSearches, makeSearch, reads } from './behavior/reads.ts';
+import {
+  correctedSearches,
+  largestSearches,
+  listManyHighlights,
+  makeSearch,
+  reads,
+} from './behavior/reads.ts';
 import { importPlans, makePlan, market, planIds, writePlan } from './behavior/writes.ts';
 import { releases, toReleaseName } from './releases.ts';
 import { isInClone, unpackService } from './unpack-service.ts';
@@ -34,7 +40,9 @@ async function start(commit: string | undefined, cleanup: AsyncDisposableStack):
   const stack = await openStack({ INDEX_SHARDS: '3', COMMIT_DEADLINE_MS: '30000' }, folder);
   cleanup.defer(stack.stop);
   const roles = ['api', 'relay', 'search-consumer', 'history-consumer'] as const;
-  const [{ url: base }] = await Promise.all(roles.map((role) => stack.start(role)));
+  // Under test, a release would answer 500 where its users got a response that violates the contract.
+  const mode = commit === undefined ? {} : { NODE_ENV: 'production' };
+  const [{ url: base }] = await Promise.all(roles.map((role) => stack.start(role, mode)));
   await until('the index exists', 120_000, async () => (await call('GET', '/v1/plans', { base })).ok);
   return base;
 }
@@ -58,6 +66,7 @@ async function runClient(commit: string | undefined): Promise<Client> {
   for (const search of [...largestSearches, ...correctedSearches])
     await client.send('POST', '/v1/search', search);
   if (hasPlanIndex) await searchPlanIndex(client, random);
+  await listManyHighlights(client);
   const plan = makePlan(random, 'unwritten-0', 'unwritten');
   await client.send('POST', '/v1/transactions?isDryRun=true', {
     writes: [{ action: 'put', objectId: plan.objectId, revision: 0, plan }],

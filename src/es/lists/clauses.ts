@@ -1,7 +1,7 @@
 import type { Query } from '../client.ts';
 
 /** Maximum number of matching service names per plan. */
-const maxHighlights = 3;
+export const maxHighlights = 3;
 
 /** Matches if one of the clauses does. */
 export const anyOf = (clauses: readonly Query[]): Query => {

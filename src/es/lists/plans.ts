@@ -1,5 +1,6 @@
 import type { Query, Search } from '../client.ts';
 import { countEach, type Hits, type PageBounds, readHits } from '../pages.ts';
+import { maxHighlights } from './clauses.ts';
 import { readEarlierIndex } from './earlier-index.ts';
 import { countValues, type Facet, type FacetValue, readFacets, readValues } from './facets.ts';
 import { type PlanFilter, planClauses } from './plan-filter.ts';
@@ -217,5 +218,6 @@ function readHighlights(found: unknown): string[] {
   const named = (services?.hits.hits ?? []).flatMap(
     ({ inner_hits: inner }) => inner?.['linkedService']?.hits.hits ?? [],
   );
-  return [...named, ...(benefits?.hits.hits ?? [])].flatMap(({ highlight }) => highlight?.name ?? []);
+  const names = [...named, ...(benefits?.hits.hits ?? [])].flatMap(({ highlight }) => highlight?.name ?? []);
+  return names.slice(0, maxHighlights);
 }

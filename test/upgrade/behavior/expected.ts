@@ -38,6 +38,10 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
     'a term that matches only as a word gets a warning': inAnswerTo('word', /^\/headers\/warning$/),
     'an impossible name in _source gets a warning': inAnswerTo('source', /^\/headers\/warning$/),
   },
+  '503af280': {
+    'a listed plan has at most three highlights': ({ at, after }) =>
+      /^\/body\/items\/\d+\/highlights\/[345]$/.test(at) && after === undefined,
+  },
 };
 
 /** Releases that miss a client's write after these requests. Today's code must miss none. */

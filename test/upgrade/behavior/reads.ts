@@ -1,8 +1,9 @@
 import type { Random } from '../../../workshop/chaos/random.ts';
 import { randomAggregations, randomQuery, randomSort } from '../../search/generated-requests.ts';
 import { amounts, words } from '../../search/plans.ts';
+import { planNumber } from '../../support/plans.ts';
 import type { Client } from './client.ts';
-import { makePlan, market, org, planIds } from './writes.ts';
+import { importPlans, makePlan, market, org, planIds } from './writes.ts';
 
 const vocabulary = { ids: planIds, orgs: [org], names: words, words };
 
@@ -115,3 +116,16 @@ export const correctedSearches = [
   { query: { term: { planType: 'HMO' } } },
   { query: { bool: { must_not: [{ term: { state: 'TX' } }] } } },
 ];
+
+/** Lists a plan of which one service and three benefits match. Releases before 1.7.1 highlighted all four. */
+export async function listManyHighlights(client: Client): Promise<void> {
+  const benefits = many(3, (at) => ({
+    _org: org,
+    objectId: `highlighted-${at}`,
+    objectType: 'benefit',
+    name: 'Yearly physical',
+    covered: true,
+  }));
+  await importPlans(client, [{ ...planNumber('highlighted'), benefits }]);
+  await client.get('/v1/plans?q=yearly+physical&sort=objectId');
+}
