@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { listInner } from '../../src/es/kinds.ts';
 import { searchDocuments } from '../../src/es/search-documents.ts';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
 import { compileSearch } from '../../src/handlers/search/request.ts';
@@ -51,6 +52,24 @@ test("random searches by paths find what a calculation on the plans' JSON finds"
   expect(withHits).toBeGreaterThan(searches / 3);
 });
 
+const listClauses = (query) => [query, ...listInner(query).flatMap(listClauses)];
+const withoutBoosts = (name, value) => (name === 'boost' ? undefined : value);
+
+/**
+ * Whether two joins that have scores may be equal. Lucene merges equal clauses into one with a boost, which
+ * Elasticsearch 7.17 ignores on such a join. docs/reference/search-features.md names this limit.
+ */
+function mayRepeatJoin(query): boolean {
+  const joins = listClauses(query)
+    .filter(({ has_child }) => has_child !== undefined && has_child.score_mode !== 'none')
+    .map((join) => {
+      const leaves = listClauses(join).filter((clause) => listInner(clause).length === 0);
+      const texts = new Set(leaves.map((leaf) => JSON.stringify(leaf, withoutBoosts)));
+      return [join.has_child.type, ...[...texts].sort()].join();
+    });
+  return new Set(joins).size < joins.length;
+}
+
 test('random searches with boosts at every level have the scores that a calculation gives', async () => {
   const roots = plans.map((each) => listObjects(each, 1)[0]);
   const seen = new Set();
@@ -59,7 +78,7 @@ test('random searches with boosts at every level have the scores that a calculat
     const body = { query: addBoosts(random, query), size, sort: ['_score', ...sort] };
     const compilation = new Compilation({ org: random.pick(orgs), all: random.chance(0.3) });
     const request = compileSearch(compilation, body, timeoutMs, true);
-    if (compilation.faults.length > 0) return;
+    if (compilation.faults.length > 0 || mayRepeatJoin(request.query)) return;
     const found = await searchDocuments(random.pick([joining, rewriting]), request, undefined, signal);
     for (const { _id, _score } of found.hits.hits) {
       const root = roots.find(({ objectId }) => objectId === _id);
