@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { backup, restore } from '../../src/commands/backup.ts';
 import { erase } from '../../src/commands/erase.ts';
 import { recover } from '../../src/commands/recover.ts';
+import { readGap } from '../../src/store/history-gap.ts';
 import { audit } from '../support/audit.ts';
 import { deleteIndices, rejectIndexContent } from '../support/indices.ts';
 import { waitMs } from '../support/own-planbase.ts';
@@ -41,6 +42,7 @@ async function backUp(store: DamagedStore, forEach: ForEach) {
   await store.settle();
   // `backup` refuses to continue a folder from before a loss.
   if (store.isReborn) store.backupFolder += '-next';
+  else if (store.hasOpenLosses) await settleLossesIfRefused(store, forEach);
   await forEach(async (org) => {
     const { state, required, deletions } = org;
     org.backedUp = {
@@ -57,6 +59,20 @@ async function backUp(store: DamagedStore, forEach: ForEach) {
   }
   await store.mustRun(backup, store.backupFolder);
   await checkRestorable(store, forEach, store.backupFolder);
+}
+
+/**
+ * A gap in the history can hide that a plan was deleted on purpose. If the plan also has a lost write, `backup` assumes
+ * that its revision in the folder is lost, too. The operator then follows its advice.
+ */
+async function settleLossesIfRefused(store: DamagedStore, forEach: ForEach) {
+  const { code, said } = await store.run(backup, store.backupFolder);
+  if (code === 0) return;
+  expect(said).toContain('has writes that the store has lost');
+  expect(await readGap(store.stack.redis.store), said).toBeNumber();
+  await store.mustRun(restore, store.backupFolder, '--history');
+  await runRecover(store, forEach, new Map());
+  await acceptLosses(store, forEach);
 }
 
 function damageHistoryFile(folder: string) {
@@ -134,7 +150,12 @@ async function loseWrites(store: DamagedStore, forEach: ForEach, lose: () => Pro
     written.set(org, new Map([...org.state].filter(([, { revision }]) => revision > head)));
   });
   await runRecover(store, forEach, written);
+  await acceptLosses(store, forEach);
+}
+
+async function acceptLosses(store: DamagedStore, forEach: ForEach) {
   await store.mustRun(recover, '--accept');
+  store.hasOpenLosses = false;
   await checkQuiet(store, forEach);
   await endDamage(store, forEach);
   // The operator has given up the lost deletions, so those plans must come back after a later loss.
@@ -267,6 +288,7 @@ async function loseRedis(store: DamagedStore, forEach: ForEach) {
 async function restoreRedis(store: DamagedStore, forEach: ForEach) {
   const lost = await loseRedis(store, forEach);
   await store.mustRun(restore, store.backupFolder);
+  store.hasOpenLosses = true;
   await store.start();
   await endDamage(store, forEach);
   await forEach(async (org) => {

@@ -28,6 +28,8 @@ export class DamagedStore implements AsyncDisposable {
   damagedUpTo = -1;
   /** Whether Redis has started over without a backup. */
   isReborn = false;
+  /** Whether a restore may have lost writes that the operator has neither recovered nor accepted. */
+  hasOpenLosses = false;
   #roles: OwnRole[] = [];
 
   static async open() {
