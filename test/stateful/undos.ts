@@ -23,8 +23,13 @@ const verbs = { created: 'restored', replaced: 'reverted', deleted: 'deleted' };
 async function undoOneOf(org: Org, sets: readonly ChangeSet[]) {
   const target = org.random.pick(sets.length > 0 ? sets : org.changeSets);
   const before = org.state;
+  // This undo may continue an earlier one's change set, so its own writes would later look like a standing undo.
+  const undoneAlready = [...new Set(target.writes.map(({ id }) => id))].filter(
+    (id) => findStandingUndo(target, id)?.since > org.store.damagedUpTo,
+  );
   const ran = await org.run(command, target.id, '--write');
   const { set, writes } = await org.record(org.gate.changeSet);
+  for (const id of undoneAlready) check(org, 'repeat', !writes.some((write) => write.id === id), id);
   for (const [outcome, count] of Object.entries(countWrites(writes)))
     check(
       org,
@@ -64,8 +69,6 @@ function checkPlan(
     (write) => variants.includes(write.id) && (write.before?.revision ?? write.since) <= damagedUpTo,
   );
 
-  for (const id of variants)
-    if (findStandingUndo(target, id)?.since > damagedUpTo) check(org, 'repeat', isKept(id), id);
   // An undo cannot know of a write that the history has lost, and so warns of that.
   const areNewerUndone = (id) =>
     target.writes.some((_, lost) =>
