@@ -11,6 +11,7 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { readLines } from '../../src/lib/json/lines.ts';
 import { problem } from '../../src/routes/answer.ts';
 import { planNumber } from '../../test/support/plans.ts';
+import { restoreSignalsLater } from '../../test/support/signal-listeners.ts';
 import { importPlans } from '../commands/import.ts';
 
 setDefaultTimeout(120_000);
@@ -140,6 +141,7 @@ async function run(text?: string | Uint8Array, ...options: readonly string[]) {
   if (text !== undefined) await Bun.write(file, text);
   const args = [file, '--url', api.url.origin, '--token', bearer, ...options];
   const result = { printed: '', output: '', code: 1 };
+  using _signals = restoreSignalsLater();
   using _log = spyOn(console, 'log').mockImplementation((line) => {
     result.printed += `${line}\n`;
   });
@@ -156,7 +158,6 @@ async function run(text?: string | Uint8Array, ...options: readonly string[]) {
     if (!(error instanceof ExplainedError)) throw error;
     result.output += error.message;
   }
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.removeAllListeners(signal);
   return result;
 }
 
