@@ -42,7 +42,6 @@ async function backUp(store: DamagedStore, forEach: ForEach) {
   await store.settle();
   // `backup` refuses to continue a folder from before a loss.
   if (store.isReborn) store.backupFolder += '-next';
-  else if (store.hasOpenLosses) await settleLossesIfRefused(store, forEach);
   await forEach(async (org) => {
     const { state, required, deletions } = org;
     org.backedUp = {
@@ -57,17 +56,18 @@ async function backUp(store: DamagedStore, forEach: ForEach) {
     await store.mustRun(backup, store.backupFolder);
     damageHistoryFile(store.backupFolder);
   }
-  await store.mustRun(backup, store.backupFolder);
-  await checkRestorable(store, forEach, store.backupFolder);
+  const { code, said } = await store.run(backup, store.backupFolder);
+  if (code === 0) return checkRestorable(store, forEach, store.backupFolder);
+  await followRefusal(store, forEach, said);
+  await backUp(store, forEach);
 }
 
 /**
  * A gap in the history can hide that a plan was deleted on purpose. If the plan also has a lost write, `backup` assumes
  * that its revision in the folder is lost, too. The operator then follows its advice.
  */
-async function settleLossesIfRefused(store: DamagedStore, forEach: ForEach) {
-  const { code, said } = await store.run(backup, store.backupFolder);
-  if (code === 0) return;
+async function followRefusal(store: DamagedStore, forEach: ForEach, said: string) {
+  expect(store.hasOpenLosses && !store.isReborn, said).toBe(true);
   expect(said).toContain('has writes that the store has lost');
   expect(await readGap(store.stack.redis.store), said).toBeNumber();
   await store.mustRun(restore, store.backupFolder, '--history');
