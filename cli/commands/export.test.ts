@@ -3,9 +3,9 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makePlan } from '../../insurance/rules/document/make.ts';
+import { runInProcess } from '../../test/support/command-in-process.ts';
 import { planNumber } from '../../test/support/plans.ts';
 import { exportPlans } from './export.ts';
-import { runQuietly } from './run-quietly.fixture.ts';
 
 const plans = [2025, 2026].map((planYear) =>
   makePlan('example.com', {
@@ -90,6 +90,9 @@ test('a failed export keeps the earlier file', async () => {
   const file = join(folder, 'earlier.ndjson');
   await Bun.write(file, 'earlier');
   const args = ['--url', refusing.url.origin, '--token', 'token', '--out', file];
-  await expect(runQuietly(exportPlans, ...args)).rejects.toThrow(/403|Not allowed/);
+  expect(await runInProcess(exportPlans, args)).toEqual({
+    code: 1,
+    said: expect.stringMatching(/403|Not allowed/),
+  });
   expect(await readFile(file, 'utf8')).toBe('earlier');
 });

@@ -5,6 +5,7 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { restore as restoreCommand } from '../../src/commands/backup.ts';
 import { Names } from '../../src/names.ts';
 import { storeDeadLetter } from '../../src/store/dead-letters.ts';
 import { makeFolder } from '../support/at-end.ts';
@@ -38,7 +39,7 @@ async function startWithPlans() {
     },
     /** Restores the folder beside the original. */
     restoreCopy: (...options) =>
-      runInProcess(['restore', folder, ...options], { ...settings, NAME_PREFIX: copy.scope }),
+      runInProcess(restoreCommand, [folder, ...options], { ...settings, NAME_PREFIX: copy.scope }),
     listCopyKeys: () => store.redis.keys(copy.key('*')),
     /** Returns the revision, organization, and body of each plan. */
     async readPlans(of = names) {

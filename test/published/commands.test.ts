@@ -4,13 +4,16 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fetchPlans } from '../../cli/commands/fetch.ts';
 import { publish } from '../../cli/commands/publish.ts';
-import { runQuietly } from '../../cli/commands/run-quietly.fixture.ts';
 import { update } from '../../cli/commands/update.ts';
 import { openSite } from '../../cli/publish/site.ts';
 import { testPageVariable } from '../../src/lib/read-page.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
+import { runInProcess } from '../support/command-in-process.ts';
 import { startCms } from './cms-site.ts';
 import { makePlan, org, readAll, toEdition } from './support.ts';
+
+/** Returns the exit code. */
+const run = async (command, ...args: string[]) => (await runInProcess(command, args)).code;
 
 // Copying the real web app would take most of the time.
 const [usualPage, emptyPage] = [process.env[testPageVariable], makeFolder()];
@@ -55,7 +58,7 @@ test('publish keeps other markets and an existing 404 page, and exits with 1 if 
   writeFileSync(join(site, '404.html'), 'mine');
   const plans = [1, 2, 3].map((number) => makePlan(number, 300, { state: 'OK' }));
   const file = writePlans(plans.with(1, { ...plans[1], planType: 7 }));
-  expect(await runQuietly(publish, site, file, '--remove-missing', '--remove', 'TX:2027')).toBe(1);
+  expect(await run(publish, site, file, '--remove-missing', '--remove', 'TX:2027')).toBe(1);
   expect(await listMarkets(site)).toEqual(['OK 2027', 'TX 2026']);
   expect(readAll(site)['404.html']).toBe('mine');
 });
@@ -72,7 +75,7 @@ test('a store that is empty, or lacks a market, takes no plans off the site', as
       fetch: () => new Response(null, { status: 404 }),
     });
     const token = `.${Buffer.from(JSON.stringify({ org })).toString('base64url')}.`;
-    return await runQuietly(publish, site, '--url', api.url.origin, '--token', token, ...options);
+    return await run(publish, site, '--url', api.url.origin, '--token', token, ...options);
   }
   expect(await publishStore([], '--remove-missing')).toBe(1);
   expect(await publishStore([published[1]])).toBe(1);
@@ -86,8 +89,8 @@ async function startSite(year: number) {
   const cms = await startCms();
   const from = ['--base-url', `${cms.server.url}/{year}`, '--folder', makeFolder()];
   const runFetch = (...options: string[]) =>
-    runQuietly(fetchPlans, `${year}`, '--state', 'TX,OK', '--publish', cms.site, ...from, ...options);
-  const runUpdate = (...options: string[]) => runQuietly(update, cms.site, ...from, ...options);
+    run(fetchPlans, `${year}`, '--state', 'TX,OK', '--publish', cms.site, ...from, ...options);
+  const runUpdate = (...options: string[]) => run(update, cms.site, ...from, ...options);
   cms.serve(year, rates);
   expect(await runFetch()).toBe(0);
   return { ...cms, runFetch, runUpdate };
@@ -97,7 +100,7 @@ test('fetch and update hold a market that would lose an insurer, and their dry r
   const { site, serve, runFetch, runUpdate } = await startSite(2027);
   const [files, [oklahoma, texas]] = [readAll(site), await readMarkets(site)];
   serve(2027, { TX: { 11111: 400, 33333: 500 }, OK: { 44444: 310 } });
-  for (const run of [runFetch, runUpdate]) expect(await run('--dry-run')).toBe(1);
+  for (const runOne of [runFetch, runUpdate]) expect(await runOne('--dry-run')).toBe(1);
   expect(readAll(site)).toEqual(files);
   expect(await runUpdate('--json')).toBe(1);
   const markets = await readMarkets(site);

@@ -2,8 +2,8 @@
 import { Edition } from '../../cli/publish/edition.ts';
 import { addStore } from '../../cli/publish/from-store.ts';
 import { listBenchmarkGroups } from '../../insurance/rules/rating/declaration.ts';
+import { runInProcess } from '../support/command-in-process.ts';
 import { put, remove } from '../support/transactions.ts';
-import { runInProcess } from './commands.ts';
 import { importJson, importMarket } from './imports.ts';
 import { isSame } from './model.ts';
 import type { Org } from './org.ts';

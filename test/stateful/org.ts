@@ -1,7 +1,7 @@
 import { expect } from 'bun:test';
+import { runInProcess } from '../support/command-in-process.ts';
 import { waitMs } from '../support/own-planbase.ts';
 import { call, token, until } from '../support/planbase.ts';
-import { runInProcess } from './commands.ts';
 import { Gate } from './gate.ts';
 import { type ChangeSet, listWrites, type State, type Write } from './model.ts';
 import { describePlan } from './plans.ts';

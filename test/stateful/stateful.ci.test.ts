@@ -7,7 +7,6 @@
 import { beforeAll, expect, test } from 'bun:test';
 import { Turns } from '../../src/limits/turns.ts';
 import { act, finishImports } from './actions.ts';
-import { captureOutput } from './commands.ts';
 import { chooseEvents, loseWithClockAhead } from './events.ts';
 import { Org } from './org.ts';
 import { properties, results } from './properties.ts';
@@ -42,7 +41,6 @@ async function runStore(number: number, own: readonly number[]) {
 
 beforeAll(
   async () => {
-    using _ = captureOutput();
     const stores = [...Map.groupBy(seeds, (each) => Math.floor(each / seedsPerStore))];
     // A store mostly waits for its engines.
     const turns = new Turns(2);

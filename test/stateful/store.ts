@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readHead } from '../../src/store/feed/exports.ts';
 import { forgetRemoved, trim } from '../../src/store/indexing/changes.ts';
+import { runInProcess } from '../support/command-in-process.ts';
 import { waitMs } from '../support/own-planbase.ts';
 import { readPipeline } from '../support/pipeline.ts';
 import { call, until } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import type { OwnRole } from '../support/role.ts';
 import { openStack, type Stack } from '../support/stack.ts';
-import { runInProcess } from './commands.ts';
 
 const settings = {
   SHUTDOWN_GRACE_MS: '0',
@@ -55,7 +55,7 @@ export class DamagedStore implements AsyncDisposable {
   }
 
   run(command, ...args: string[]) {
-    return runInProcess(command, args, this.stack.settings);
+    return runInProcess(command, args, { ...process.env, ...this.stack.settings });
   }
 
   async mustRun(command, ...args: string[]) {

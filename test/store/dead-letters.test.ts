@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { deadLetters as deadLettersCommand } from '../../src/commands/dead-letters.ts';
 import {
   type DeadLetterSummary,
   dropDeadLetter,
@@ -144,7 +145,7 @@ test('a failed plan is pending again after a loss of its queue', async () => {
 
 test('the command redrives and drops only the letters that it is given, and says which it could not', async () => {
   const settings = { REDIS_URL: redis.url, ELASTICSEARCH_URLS: `http://127.0.0.1:${freePort()}` };
-  const run = (...args: string[]) => runInProcess(['dead-letters', ...args], settings);
+  const run = (...args: string[]) => runInProcess(deadLettersCommand, args, settings);
   await put(1, { plan: 'first' });
   await put(2);
   await put(3, { plan: 'third' });

@@ -1,23 +1,49 @@
+/** Runs commands in this process, which takes a fraction of the time of `runCommand`. Several can run at once. */
 import { expect, spyOn } from 'bun:test';
-import { maintenanceCommands } from '../../src/commands/all.ts';
-import { runProgram } from '../../src/commands/program.ts';
-import { restoreSignalsLater } from './signal-listeners.ts';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { type Command, UsageError } from '../../src/commands/command.ts';
+import type { Environment } from '../../src/config.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 
-/**
- * Runs a command like `erase` in this process, which takes a fraction of the time of `runCommand`. Returns its exit code,
- * and all that it has printed. Run one at a time, because they share the console.
- */
-export async function runInProcess(args: readonly string[], env: Readonly<Record<string, string>>) {
+const output = new AsyncLocalStorage<string[]>();
+
+/** The commands that are running share one diversion, which ends with the last of them. */
+let diversion: Disposable | undefined;
+let running = 0;
+
+/** Gives each command its own output, and keeps it from handling the signals of the test. */
+function divertCommands(): Disposable {
+  const spies = new DisposableStack();
+  const divert = (target, method: string, inCommand) => {
+    const original = target[method].bind(target);
+    spies
+      .use(spyOn(target, method))
+      .mockImplementation((...args) => (output.getStore() ? inCommand : original)(...args));
+  };
+  const keep = (text) => output.getStore().push(`${text}`.trimEnd());
+  divert(console, 'log', keep);
+  divert(console, 'error', keep);
+  divert(process.stderr, 'write', keep);
+  divert(process, 'on', () => process);
+  return spies;
+}
+
+/** Returns the command's exit code, and all that it has printed. That includes the message of an explained error. */
+export async function runInProcess(
+  command: Pick<Command, 'run'>,
+  args: readonly string[],
+  env: Environment = process.env,
+) {
   const lines: string[] = [];
-  const spies = (['log', 'error'] as const).map((name) =>
-    spyOn(console, name).mockImplementation((text) => void lines.push(text)),
-  );
-  using _signals = restoreSignalsLater();
+  if (running++ === 0) diversion = divertCommands();
   try {
-    const code = await runProgram({ name: 'planbase', commands: maintenanceCommands }, args, env);
+    const code = await output.run(lines, () => command.run(args, env));
     return { code, said: lines.join('\n') };
+  } catch (error) {
+    if (!(error instanceof ExplainedError || error instanceof UsageError)) throw error;
+    return { code: error instanceof UsageError ? 2 : 1, said: [...lines, error.message].join('\n') };
   } finally {
-    for (const spy of spies) spy.mockRestore();
+    if (--running === 0) diversion[Symbol.dispose]();
   }
 }
 

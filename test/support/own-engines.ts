@@ -1,3 +1,4 @@
+import { maintenanceCommands } from '../../src/commands/all.ts';
 import { storeRevisions } from '../../src/consumers/history/history-batch.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { listIndices } from '../../src/es/indices.ts';
@@ -74,7 +75,8 @@ export async function startEngines() {
     storeHistory,
     /** Disturbs the requests to Elasticsearch of the commands and of `search`, while some work runs. */
     during,
-    run: (...args: readonly string[]) => runInProcess(args, settings),
+    run: async (name: string, ...args: readonly string[]) =>
+      runInProcess(await maintenanceCommands[name](), args, settings),
     remove: (plan: string) => write(plan, { operation: 'delete', ifMatch: '*' }),
     /** Writes plans one after the other. Returns their revisions. */
     async putAll(plans: readonly Plan[]): Promise<number[]> {
