@@ -5,7 +5,7 @@ import { describeUndo } from '../../src/client/change-sets/describe.ts';
 import { listChangeSets, listWrites } from '../../src/client/change-sets/history.ts';
 import { newUndoId } from '../../src/client/change-sets/names.ts';
 import { readUndone, toListed } from '../../src/client/change-sets/undone.ts';
-import { runInProcess } from '../support/command-in-process.ts';
+import { runInProcess, saying } from '../support/command-in-process.ts';
 import { api, call } from '../support/planbase.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';
 import { whenVisible } from '../support/when-visible.ts';
@@ -315,7 +315,7 @@ test('the command exits with 1 if only the middle plan cannot be undone', async 
   // This waits until the history has the change set.
   await openUndo();
   const args = ['wrong', '--url', api, '--token', authorized.authorization.replace('Bearer ', '')];
-  expect(await runInProcess(undoCommand, args)).toMatchObject({ code: 1 });
-  expect(await runInProcess(undoCommand, [...args, '--write'])).toMatchObject({ code: 1 });
+  expect(await runInProcess(undoCommand, args)).toEqual(saying(1, 'kept  '));
+  expect(await runInProcess(undoCommand, [...args, '--write'])).toEqual(saying(1, 'kept  '));
   expect(await names(plans)).toEqual(['Right', 'Later', 'Right']);
 });

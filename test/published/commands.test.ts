@@ -8,12 +8,11 @@ import { update } from '../../cli/commands/update.ts';
 import { openSite } from '../../cli/publish/site.ts';
 import { testPageVariable } from '../../src/lib/read-page.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
-import { runInProcess } from '../support/command-in-process.ts';
+import { runInProcess, saying } from '../support/command-in-process.ts';
 import { startCms } from './cms-site.ts';
 import { makePlan, org, readAll, toEdition } from './support.ts';
 
-/** Returns the exit code. */
-const run = async (command, ...args: string[]) => (await runInProcess(command, args)).code;
+const run = (command, ...args: string[]) => runInProcess(command, args);
 
 // Copying the real web app would take most of the time.
 const [usualPage, emptyPage] = [process.env[testPageVariable], makeFolder()];
@@ -58,7 +57,9 @@ test('publish keeps other markets and an existing 404 page, and exits with 1 if 
   writeFileSync(join(site, '404.html'), 'mine');
   const plans = [1, 2, 3].map((number) => makePlan(number, 300, { state: 'OK' }));
   const file = writePlans(plans.with(1, { ...plans[1], planType: 7 }));
-  expect(await run(publish, site, file, '--remove-missing', '--remove', 'TX:2027')).toBe(1);
+  expect(await run(publish, site, file, '--remove-missing', '--remove', 'TX:2027')).toEqual(
+    saying(1, '1 line failed'),
+  );
   expect(await listMarkets(site)).toEqual(['OK 2027', 'TX 2026']);
   expect(readAll(site)['404.html']).toBe('mine');
 });
@@ -77,8 +78,8 @@ test('a store that is empty, or lacks a market, takes no plans off the site', as
     const token = `.${Buffer.from(JSON.stringify({ org })).toString('base64url')}.`;
     return await run(publish, site, '--url', api.url.origin, '--token', token, ...options);
   }
-  expect(await publishStore([], '--remove-missing')).toBe(1);
-  expect(await publishStore([published[1]])).toBe(1);
+  expect(await publishStore([], '--remove-missing')).toEqual(saying(1, 'no plans to publish'));
+  expect(await publishStore([published[1]])).toEqual(saying(1, 'TX 2027: held'));
   expect(await readMarkets(site)).toEqual(before);
 });
 
@@ -92,7 +93,7 @@ async function startSite(year: number) {
     run(fetchPlans, `${year}`, '--state', 'TX,OK', '--publish', cms.site, ...from, ...options);
   const runUpdate = (...options: string[]) => run(update, cms.site, ...from, ...options);
   cms.serve(year, rates);
-  expect(await runFetch()).toBe(0);
+  expect(await runFetch()).toMatchObject({ code: 0 });
   return { ...cms, runFetch, runUpdate };
 }
 
@@ -100,9 +101,10 @@ test('fetch and update hold a market that would lose an insurer, and their dry r
   const { site, serve, runFetch, runUpdate } = await startSite(2027);
   const [files, [oklahoma, texas]] = [readAll(site), await readMarkets(site)];
   serve(2027, { TX: { 11111: 400, 33333: 500 }, OK: { 44444: 310 } });
-  for (const runOne of [runFetch, runUpdate]) expect(await runOne('--dry-run')).toBe(1);
+  for (const runOne of [runFetch, runUpdate])
+    expect(await runOne('--dry-run')).toEqual(saying(1, 'TX 2027: held'));
   expect(readAll(site)).toEqual(files);
-  expect(await runUpdate('--json')).toBe(1);
+  expect(await runUpdate('--json')).toEqual(saying(1, 'held'));
   const markets = await readMarkets(site);
   expect(markets[0]).not.toEqual(oklahoma);
   expect(markets[1]).toEqual(texas);
@@ -114,6 +116,6 @@ test("update --remove-missing keeps the owner's plans, and a state that the file
   const before = await readMarkets(site);
   serve(2026, { TX: rates.TX });
   serve(2027, { TX: rates.TX });
-  expect(await runUpdate('--remove-missing')).toBe(1);
+  expect(await runUpdate('--remove-missing')).toEqual(saying(1, 'OK 2026: held'));
   expect(await readMarkets(site)).toEqual(before);
 });
