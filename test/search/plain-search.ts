@@ -1,13 +1,12 @@
 /** Calculates what a search should find, by loops over the plans. Texts must be words without plurals or accents. */
 import { expect } from 'bun:test';
+import { tree } from '../../src/es/generated/tree.ts';
 
-const relationsByProperty = {
-  planCostShares: 'planCostShare',
-  linkedPlanServices: 'linkedPlanService',
-  linkedService: 'linkedService',
-  planserviceCostShares: 'planserviceCostShare',
-  benefits: 'benefit',
-};
+const listRelations = ({ children }) =>
+  children.flatMap(({ property, node }) => [[property, node.relation], ...listRelations(node)]);
+
+/** Read from the tree, because the random searches use every path of the contract, also that of a new child. */
+const relationsByProperty = Object.fromEntries(listRelations(tree));
 const relationsByType = { planservice: 'linkedPlanService', service: 'linkedService' };
 
 /** @param within the relation of the enclosing join, if there is one */
