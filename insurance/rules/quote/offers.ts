@@ -107,7 +107,8 @@ type Choice = Required<Pick<QuoteRequest, 'market' | 'coverage' | 'exchange'>>;
 
 const cardsByChoice = oncePerMarket(() => new Map<string, readonly RateCard[]>());
 
-function listCards(request: QuoteRequest, plans: Market, silverVariant: Variant): readonly RateCard[] {
+/** Returns the variant of each plan that applies to a household, whether or not it has a rate for them. */
+export function listCards(request: QuoteRequest, plans: Market, silverVariant: Variant): readonly RateCard[] {
   const { market = 'individual', coverage = 'medical', exchange = 'on' } = request;
   const known = cardsByChoice(plans);
   const key = `${market} ${coverage} ${exchange} ${silverVariant}`;

@@ -266,3 +266,16 @@ test('has the expected cost of the successor on request, unless its credit is un
   for (const other of [ask(current), ask(current, { include, income: 31_500 }, { now })])
     expect(other.expectedYearlyCost).toBeUndefined();
 });
+
+test('a current plan without a rate for the household is still the variant that it qualified for', () => {
+  const plans = makePlans(2026, first, 500, { rates: { prices: { 60: 900 } } });
+  for (const ordered of [plans, plans.toReversed()]) {
+    const before = makeMarket(ordered, 2026);
+    expect(ask(toId(first), { income: 31_500 }, { before })).toMatchObject({
+      objectId: toId(`${first}-05`, 2027),
+      netPremium: 154,
+      previous: { objectId: toId(`${first}-04`) },
+    });
+    expect(ask(toId(first), { exchange: 'off' }, { before }).previous.variant).toBe('00');
+  }
+});

@@ -14,7 +14,7 @@ import { compareDrugs } from '../drugs/changes.ts';
 import { type DrugData, HouseholdDrugs, noDrugData } from '../drugs/household-drugs.ts';
 import { fromCents } from '../money.ts';
 import { HouseholdCosts } from '../quote/household-costs.ts';
-import { findOffers, type LeftOut, type Offer } from '../quote/offers.ts';
+import { findOffers, type LeftOut, listCards, type Offer } from '../quote/offers.ts';
 import { isOfKind } from '../quote/quote.ts';
 import { describeExpectedCost, netPremium, toItem } from '../quote/quote-item.ts';
 import { toSubsidy } from '../quote/quote-subsidy.ts';
@@ -203,7 +203,7 @@ const findByPlanId = indexCardsBy(toPlanId);
 
 /** An id without a variant means the variant that the household qualified for. */
 function findCurrentCard(currentPlan: string, before: Year): RateCard | undefined {
-  const { request, market, place } = before;
+  const { request, market, place, assistance } = before;
   const [exact] = findByObjectId(market, currentPlan);
   const isOff = splitVariant(toShownId(currentPlan)).variant === '00';
   const cards =
@@ -211,8 +211,12 @@ function findCurrentCard(currentPlan: string, before: Year): RateCard | undefine
     (isOff
       ? withOffExchange(findVariants(market, withoutVariant(currentPlan)))
       : findVariants(market, currentPlan));
-  const chosen = offerOneOf(cards, before, isOff || request.exchange === 'off')?.plan;
-  const card = cards.find(({ plan }) => plan === chosen) ?? cards[0];
+  const exchange = chooseExchange(cards, isOff || request.exchange === 'off');
+  const [card = cards[0]] = listCards(
+    { ...request, exchange },
+    { ...market, cards },
+    assistance.silverVariant,
+  );
   const isElsewhere = card && priceCard(card, place, toHousehold(request.people)) === 'sold-elsewhere';
   return isElsewhere ? undefined : card;
 }
@@ -233,14 +237,16 @@ function explainUnknownPlan(currentPlan: string, year: number): string {
   return `is not among the stored ${year} plans for this county and ZIP code; include previousPlans to list the county's plans`;
 }
 
+const chooseExchange = (cards: readonly RateCard[], prefersOffExchange: boolean) =>
+  prefersOffExchange && cards.some(({ plan }) => plan.kind.variant === '00') ? 'off' : 'any';
+
 /** Prices a plan, given as its variants. Returns undefined if these people cannot buy it. */
 function offerOneOf(
   cards: readonly RateCard[],
   { request, market, place, assistance }: Year,
   prefersOffExchange: boolean,
 ): Offer | LeftOut | undefined {
-  const isOff = prefersOffExchange && cards.some(({ plan }) => plan.kind.variant === '00');
-  const exchange = isOff ? 'off' : 'any';
+  const exchange = chooseExchange(cards, prefersOffExchange);
   const { offers, leftOut } = findOffers({ ...request, exchange }, { ...market, cards }, place, assistance);
   return offers[0] ?? leftOut[0];
 }
