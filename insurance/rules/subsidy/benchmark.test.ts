@@ -7,3 +7,13 @@ test("a dental plan with no pediatric share is not ranked for children's dental 
   // Two silver premiums, and the child's premium in the second-lowest of the other dental plans.
   expect(ask(plans, { income: 70_000, people: [40, 10] }).subsidy.benchmark).toBe(630);
 });
+
+test.each([
+  ['rate', { rates: { prices: { 21: 300 } } }],
+  ['share of essential benefits', { ehbShare: undefined }],
+  ["children's dental coverage", { benefits: undefined }],
+])('of several plans with an unknown %s, the same one is named in any order', (_, lacking) => {
+  const plans = ['b', 'a', 'c'].map((name) => makePlan(name, 300, lacking));
+  const { detail } = ask(plans, { income: 70_000, people: [40, 10] }).subsidy;
+  expect(detail).toContain('(plan a-01)');
+});

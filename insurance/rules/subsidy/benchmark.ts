@@ -36,10 +36,11 @@ export interface NoBenchmark {
   readonly objectId?: string;
 }
 
+/** Sorted, so that a server and a folder name the same plan if several leave the benchmark unknown. */
 const listDeclaredCards = oncePerMarket(({ cards, declared }) => {
-  const all = cards.filter(
-    ({ plan }) => countsTowardBenchmark(plan.kind) && declared?.objectIds.has(plan.objectId),
-  );
+  const all = cards
+    .filter(({ plan }) => countsTowardBenchmark(plan.kind) && declared?.objectIds.has(plan.objectId))
+    .sort(byPlanId);
   return {
     silver: all.filter(({ plan }) => !plan.kind.isDental),
     dental: all.filter(({ plan }) => plan.kind.isDental && plan.ehbShare !== 0),
