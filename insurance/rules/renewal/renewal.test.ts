@@ -279,3 +279,13 @@ test('a current plan without a rate for the household is still the variant that 
     expect(ask(toId(first), { exchange: 'off' }, { before }).previous.variant).toBe('00');
   }
 });
+
+test('a current plan is its off-exchange variant if only that was sold at the address', () => {
+  const [offExchange] = makePlans(2026, first, 500);
+  const [, ...others] = makePlans(2026, first, 500, {
+    rates: { counties: [], zipCodes: { [county]: ['77004'] } },
+  });
+  const before = makeMarket([...others, offExchange], 2026);
+  const findVariant = (zipCode) => ask(toId(first), { zipCode }, { before }).previous.variant;
+  expect(['77004', '77002'].map(findVariant)).toEqual(['01', '00']);
+});

@@ -211,14 +211,11 @@ function findCurrentCard(currentPlan: string, before: Year): RateCard | undefine
     (isOff
       ? withOffExchange(findVariants(market, withoutVariant(currentPlan)))
       : findVariants(market, currentPlan));
-  const exchange = chooseExchange(cards, isOff || request.exchange === 'off');
-  const [card = cards[0]] = listCards(
-    { ...request, exchange },
-    { ...market, cards },
-    assistance.silverVariant,
-  );
-  const isElsewhere = card && priceCard(card, place, toHousehold(request.people)) === 'sold-elsewhere';
-  return isElsewhere ? undefined : card;
+  const household = toHousehold(request.people);
+  const sold = cards.filter((card) => priceCard(card, place, household) !== 'sold-elsewhere');
+  const exchange = chooseExchange(sold, isOff || request.exchange === 'off');
+  const [chosen] = listCards({ ...request, exchange }, { ...market, cards: sold }, assistance.silverVariant);
+  return chosen ?? sold[0];
 }
 
 /**
