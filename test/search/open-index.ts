@@ -22,6 +22,8 @@ export async function openIndex(indexed, shards: number) {
     await joining.indices.delete({ index });
     await Promise.all([joining, rewriting, copying, withPlanHits].map((search) => search.close()));
   });
+  // A shard that moves to another node is indexed again there, as one segment.
+  await joining.indices.putSettings({ index, settings: { 'routing.rebalance.enable': 'none' } });
   // Only a shard with several segments needs the ordinals by which a test recognizes a join.
   for (const segment of [indexed.slice(0, 50), indexed.slice(50)]) {
     const steps = segment.flatMap((plan) => {
