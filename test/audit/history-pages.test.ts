@@ -1,11 +1,10 @@
 /** Reads of the history that take more than one page. */
 import { expect, test } from 'bun:test';
-import { restore } from '../../src/commands/backup.ts';
 import { readCandidates } from '../../src/es/history-erasure.ts';
 import { readSummaries } from '../../src/es/history-links.ts';
 import { Names } from '../../src/names.ts';
 import { makeFolder } from '../support/at-end.ts';
-import { runInProcess } from '../support/command-in-process.ts';
+import { maintenance, runInProcess } from '../support/command-in-process.ts';
 import { planNamed, startEngines } from '../support/own-engines.ts';
 import { takeSnapshot } from '../support/redis.ts';
 
@@ -42,7 +41,9 @@ test('all pages of lost plans are recovered, backed up, and restored', async () 
   const folder = makeFolder();
   const copy = new Names(`${names.scope}-copy`);
   expect(await run('backup', folder)).toMatchObject({ code: 0 });
-  expect(await runInProcess(restore, [folder], { ...settings, NAME_PREFIX: copy.scope })).toMatchObject({
+  expect(
+    await runInProcess(maintenance, ['restore', folder], { ...settings, NAME_PREFIX: copy.scope }),
+  ).toMatchObject({
     code: 0,
   });
   expect(await store.redis.zcard(copy.key('plans'))).toBe(52);

@@ -5,11 +5,10 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { restore as restoreCommand } from '../../src/commands/backup.ts';
 import { Names } from '../../src/names.ts';
 import { storeDeadLetter } from '../../src/store/dead-letters.ts';
 import { makeFolder } from '../support/at-end.ts';
-import { runInProcess, saying } from '../support/command-in-process.ts';
+import { maintenance, runInProcess, saying } from '../support/command-in-process.ts';
 import { changeAnswers, failSteps, stepFailures } from '../support/elasticsearch-proxy.ts';
 import { planNamed, startEngines } from '../support/own-engines.ts';
 import { takeSnapshot } from '../support/redis.ts';
@@ -39,7 +38,7 @@ async function startWithPlans() {
     },
     /** Restores the folder beside the original. */
     restoreCopy: (...options) =>
-      runInProcess(restoreCommand, [folder, ...options], { ...settings, NAME_PREFIX: copy.scope }),
+      runInProcess(maintenance, ['restore', folder, ...options], { ...settings, NAME_PREFIX: copy.scope }),
     listCopyKeys: () => store.redis.keys(copy.key('*')),
     /** Returns the revision, organization, and body of each plan. */
     async readPlans(of = names) {

@@ -1,5 +1,4 @@
 import { expect, test } from 'bun:test';
-import { deadLetters as deadLettersCommand } from '../../src/commands/dead-letters.ts';
 import {
   type DeadLetterSummary,
   dropDeadLetter,
@@ -13,7 +12,7 @@ import {
 import { readGap } from '../../src/store/history-gap.ts';
 import { lossesIn, readPipeline } from '../../src/store/indexing/pipeline.ts';
 import { failPlan } from '../../src/store/indexing/projection.ts';
-import { runInProcess, saying } from '../support/command-in-process.ts';
+import { maintenance, runInProcess, saying } from '../support/command-in-process.ts';
 import { freePort } from '../support/ports.ts';
 import { claim, pendingRevisions, rejectRevision } from '../support/store.ts';
 import { startStore } from './own-store.ts';
@@ -145,7 +144,7 @@ test('a failed plan is pending again after a loss of its queue', async () => {
 
 test('the command redrives and drops only the letters that it is given, and says which it could not', async () => {
   const settings = { REDIS_URL: redis.url, ELASTICSEARCH_URLS: `http://127.0.0.1:${freePort()}` };
-  const run = (...args: string[]) => runInProcess(deadLettersCommand, args, settings);
+  const run = (...args: string[]) => runInProcess(maintenance, ['dead-letters', ...args], settings);
   await put(1, { plan: 'first' });
   await put(2);
   await put(3, { plan: 'third' });

@@ -1,7 +1,9 @@
 /** Runs commands in this process, which takes a fraction of the time of `runCommand`. Several can run at once. */
 import { expect, spyOn } from 'bun:test';
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type Command, UsageError } from '../../src/commands/command.ts';
+import { maintenanceCommands } from '../../src/commands/all.ts';
+import type { Command } from '../../src/commands/command.ts';
+import { runProgram } from '../../src/commands/program.ts';
 import type { Environment } from '../../src/config.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 
@@ -40,12 +42,17 @@ export async function runInProcess(
     const code = await output.run(lines, () => command.run(args, env));
     return { code, said: lines.join('\n') };
   } catch (error) {
-    if (!(error instanceof ExplainedError || error instanceof UsageError)) throw error;
-    return { code: error instanceof UsageError ? 2 : 1, said: [...lines, error.message].join('\n') };
+    if (!(error instanceof ExplainedError)) throw error;
+    return { code: 1, said: [...lines, error.message].join('\n') };
   } finally {
     if (--running === 0) diversion[Symbol.dispose]();
   }
 }
+
+/** The program with commands like `erase`, whose name is the first argument. It exits with 2 for wrong usage. */
+export const maintenance: Pick<Command, 'run'> = {
+  run: (args, env) => runProgram({ name: 'planbase', commands: maintenanceCommands }, args, env),
+};
 
 /** What `runInProcess` returns for a command that exits with `code`, and prints `text` among other things. */
 export const saying = (code: number, text: string) => ({ code, said: expect.stringContaining(text) });

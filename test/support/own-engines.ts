@@ -1,4 +1,3 @@
-import { maintenanceCommands } from '../../src/commands/all.ts';
 import { storeRevisions } from '../../src/consumers/history/history-batch.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { listIndices } from '../../src/es/indices.ts';
@@ -14,7 +13,7 @@ import { readKnown } from '../../src/store/indexing/index-loss.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { everyone, readRevision, request } from '../store/own-store.ts';
 import { atEnd } from './at-end.ts';
-import { runInProcess } from './command-in-process.ts';
+import { maintenance, runInProcess } from './command-in-process.ts';
 import { disturbOnDemand } from './elasticsearch-proxy.ts';
 import { deleteIndices, send } from './indices.ts';
 import { elasticsearch } from './planbase.ts';
@@ -75,8 +74,7 @@ export async function startEngines() {
     storeHistory,
     /** Disturbs the requests to Elasticsearch of the commands and of `search`, while some work runs. */
     during,
-    run: async (name: string, ...args: readonly string[]) =>
-      runInProcess(await maintenanceCommands[name](), args, settings),
+    run: (...args: readonly string[]) => runInProcess(maintenance, args, settings),
     remove: (plan: string) => write(plan, { operation: 'delete', ifMatch: '*' }),
     /** Writes plans one after the other. Returns their revisions. */
     async putAll(plans: readonly Plan[]): Promise<number[]> {
