@@ -2,7 +2,8 @@ import type { Search } from './client.ts';
 
 /**
  * Moves the alias from the indices `from` to the index `to`, in one request, so that a search always reads exactly one
- * of them. Elasticsearch applies all actions or none: throws unless all of these indices exist.
+ * of them. Until the move is answered, different nodes may read different ones. Elasticsearch applies all actions or
+ * none: throws unless all of these indices exist.
  */
 export async function moveAlias(search: Search, from: readonly string[], to: string): Promise<void> {
   const alias = search.names.plans;

@@ -1,8 +1,8 @@
-import type { Client } from '@elastic/elasticsearch';
+import { type Client, errors } from '@elastic/elasticsearch';
 import { Failure } from '../lib/failure.ts';
 import { joinField } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
-import { mapSearchErrors } from './search-errors.ts';
+import { hasFullQueue, mapSearchErrors } from './search-errors.ts';
 
 /**
  * For each release that has added fields to the index, the clause that matches the plans which have them. Such a clause
@@ -53,6 +53,8 @@ export class IndexedFields {
   changed: readonly string[] = [];
   /** In the API, this returns `RefillGuard.settledEpoch`. */
   readEpoch = (): string | undefined => undefined;
+  /** In the API, this returns `RefillGuard.generations`. */
+  listReadable = (): readonly string[] => [];
   readonly #search: Client;
   readonly #index: string;
   #counted: { readonly epoch: string; readonly lacking: readonly FieldGroup[] } | undefined;
@@ -115,9 +117,16 @@ export class IndexedFields {
     const aggs = { plans: { filters: { filters: { all: query, ...markers } } } };
     const options = { size: 0, timeout: `${timeoutMs}ms`, allow_partial_search_results: false };
     type Counts = { plans: { buckets: Record<string, { doc_count: number }> } };
-    const { timed_out, aggregations } = await mapSearchErrors(
-      this.#search.search<never, Counts>({ index: this.#index, query, aggs, ...options }, { signal }),
-    );
+    const send = (index: string[]) =>
+      this.#search.search<never, Counts>({ index, query, aggs, ...options }, { signal });
+    // Nodes apply a move of the alias one after the other, so a search may read another generation than this count.
+    // Therefore, every generation that it may read is counted.
+    const answer = send([this.#index, ...this.listReadable()]).catch((error) => {
+      if (!(error instanceof errors.ResponseError) || hasFullQueue(error.body)) throw error;
+      // A generation may have been deleted meanwhile, which shows as a missing index or as a failed shard.
+      return send([this.#index]);
+    });
+    const { timed_out, aggregations } = await mapSearchErrors(answer);
     if (timed_out) throw new Failure('unavailable', 'The search took too long. Try again.');
     const count = (name: string) => aggregations?.plans.buckets[name]?.doc_count ?? 0;
     const lacking = fieldGroups.filter((group) => count(group) < count('all'));

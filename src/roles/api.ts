@@ -90,6 +90,7 @@ export async function runApi(
   search.shards = config.indexShards;
   const refills = new RefillGuard(store);
   search.fields.readEpoch = () => refills.settledEpoch;
+  search.fields.listReadable = () => refills.generations;
   search.checksKinds = config.validateResponses === 'throw';
   const gate = new IdentityGate(new StoreIdentity(store, search), logger);
   const cache = new Cache(config.cacheBytes);

@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
+import { moveAlias } from '../../src/es/alias.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { planDocuments } from '../../src/es/documents.ts';
-import { ensureGeneration } from '../../src/es/generation.ts';
+import { ensureGeneration, ensureHidden } from '../../src/es/generation.ts';
 import { IndexRead } from '../../src/handlers/read-index.ts';
 import { atEnd } from '../support/at-end.ts';
 import { holdSearches } from '../support/elasticsearch-proxy.ts';
@@ -26,14 +27,14 @@ const held = /renewsOn|^$/;
 const proxy = holdSearches(held, /\/_(search|pit)$/);
 const { url: base } = await stack.start('api', { ELASTICSEARCH_URLS: proxy.url });
 
-async function write(name: string, changes = {}): Promise<void> {
+async function write(name: string, changes = {}, into = index): Promise<void> {
   const plan = planNumber(name);
   const snapshot = { plan: plan.objectId, revision: '1', body: JSON.stringify(plan), bucket: 0, checksum: 0 };
   const operations = planDocuments(snapshot).flatMap(({ id, source }) => [
     { index: { _id: id } },
     { ...source, ...changes },
   ]);
-  await client.bulk({ index, routing: plan.objectId, operations, refresh: true });
+  await client.bulk({ index: into, routing: plan.objectId, operations, refresh: true });
 }
 
 async function search(options = {}) {
@@ -238,6 +239,39 @@ test.each([
   const { status } = await askDuringRollback(method, path, body, asIn15, asIn13);
   await write('b', asIn15);
   expect(status).toBe(503);
+});
+
+test('while the alias moves, a search uses only the fields of both generations, because it may read either', async () => {
+  const next = `${plans}-8`;
+  const usesNewFields = async () => {
+    // The API's last look at Redis may be older than the test's last change.
+    await call('GET', '/v1/plans', { base });
+    proxy.searches.length = 0;
+    expect((await call('POST', '/v1/elastic/plans/_search', { base, body: byRenewal })).status).toBe(200);
+    return proxy.searches.join().includes('"entries.instant"');
+  };
+  await ensureHidden(client, { index: next, store: 'own', shards: 1 });
+  await redis.hset(state, { rebuild: 8, next });
+
+  // A rollback, as seen by a node that has not yet moved the alias.
+  await write('b');
+  await write('b', asIn15, next);
+  expect(await usesNewFields()).toBe(true);
+  await redis.hset(state, 'closed', 1);
+  expect(await usesNewFields()).toBe(false);
+
+  // An upgrade, as seen by a node that has already moved it.
+  await write('b', asIn15);
+  await write('b', {}, next);
+  await moveAlias(client, [index], next);
+  expect(await usesNewFields()).toBe(false);
+
+  // One generation is deleted before the API learns that the rebuild has ended.
+  await write('b');
+  await moveAlias(client, [next], index);
+  await client.indices.delete({ index: next });
+  expect(await usesNewFields()).toBe(true);
+  await redis.multi().hdel(state, 'rebuild', 'next', 'closed').hincrby(state, 'epoch', 1).exec();
 });
 
 test('the counts for warnings are remembered until the next write, but not while one is pending', async () => {

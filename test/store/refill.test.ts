@@ -1,13 +1,16 @@
-import { expect, spyOn, test } from 'bun:test';
+import { expect, mock, spyOn, test } from 'bun:test';
+import { errors } from '@elastic/elasticsearch';
 import { IndexedFields } from '../../src/es/indexed-fields.ts';
 import { readIndex } from '../../src/handlers/read-index.ts';
 import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
+import { readGenerations } from '../../src/store/indexing/generations.ts';
 import { readKnown, replaceLive } from '../../src/store/indexing/index-loss.ts';
+import { closeRebuild } from '../../src/store/indexing/rebuild.ts';
 import { RefillGuard } from '../../src/store/indexing/refill.ts';
 import { claim } from '../support/store.ts';
 import { startStore } from './own-store.ts';
 
-const { redis, store, create, markPlans, backfillAll, startRebuild } = await startStore();
+const { redis, store, create, markPlans, backfillAll, startRebuild, finishRebuild } = await startStore();
 const guard = new RefillGuard(store);
 const refilled = 'is being refilled';
 
@@ -93,6 +96,35 @@ test('a read is repeated only once if the index keeps changing, and both results
   });
   await expect(reading).rejects.toThrow('has just been replaced');
   expect(counts).toEqual({ reads: 2, discarded: 2 });
+});
+
+test('the fields are counted in every generation that a search may read', async () => {
+  const search = mock(async () => ({}));
+  const fields = new IndexedFields({ search }, 'alias');
+  fields.listReadable = () => guard.generations;
+  const listCounted = async () => {
+    await guard.requireComplete('a');
+    await fields.hasNow('entryForms', { timeoutMs: 1_000, signal: new AbortController().signal });
+    return search.mock.lastCall[0].index;
+  };
+  await create('p', { org: 'a' });
+  await loseIndex();
+  await backfillAll();
+  const id = await startRebuild();
+  const { live, next } = await readGenerations(store);
+  expect(await listCounted()).toEqual(['alias', live]);
+  await backfillAll();
+  await closeRebuild(store, id);
+  expect(await listCounted()).toEqual(['alias', live, next]);
+  const toError = (statusCode, type) => new errors.ResponseError({ statusCode, body: { error: { type } } });
+  search.mockRejectedValueOnce(toError(404, 'index_not_found_exception'));
+  expect(await listCounted()).toEqual(['alias']);
+  for (const overload of [toError(429, 'es_rejected_execution_exception'), new errors.TimeoutError('slow')]) {
+    search.mockRejectedValueOnce(overload);
+    await expect(listCounted()).rejects.toMatchObject({ code: 'unavailable' });
+  }
+  await finishRebuild(id);
+  expect(await listCounted()).toEqual(['alias', next]);
 });
 
 test('without Redis, searches work unless a refill was under way', async () => {

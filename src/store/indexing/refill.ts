@@ -25,6 +25,7 @@ export class RefillGuard {
   readonly #store: Store;
   #lastKnown: Replacement | undefined;
   #settledEpoch: string | undefined;
+  #generations: readonly string[] = [];
   #readAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(store: Store) {
@@ -38,6 +39,14 @@ export class RefillGuard {
    */
   get settledEpoch(): string | undefined {
     return this.#settledEpoch;
+  }
+
+  /**
+   * The physical indices that a search may read, as of the last look at Redis: the live one, and that of a rebuild as
+   * soon as the alias may move to it.
+   */
+  get generations(): readonly string[] {
+    return this.#generations;
   }
 
   /**
@@ -62,8 +71,11 @@ export class RefillGuard {
   async #read(): Promise<Replacement | undefined> {
     const { redis, names } = this.#store;
     try {
-      const fields = ['replacement', 'refilling', 'epoch', 'rebuild'];
-      const [id = null, refilling, epoch, rebuild] = await redis.hmget(names.state, ...fields);
+      const fields = ['replacement', 'refilling', 'epoch', 'rebuild', 'live', 'next', 'closed'];
+      const state = await redis.hmget(names.state, ...fields);
+      const [id = null, refilling, epoch, rebuild, live, next, closed] = state;
+      const readable = closed === null ? [live] : [live, next];
+      this.#generations = readable.filter((name) => typeof name === 'string');
       this.#settledEpoch = rebuild === null ? (epoch ?? '') : undefined;
       this.#lastKnown = { id, isRefilling: refilling !== null };
       this.#readAtMs = performance.now();
