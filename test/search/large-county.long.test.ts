@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import { importAll } from '../support/imports.ts';
-import { startPlanbase } from '../support/own-planbase.ts';
+import { startPlanbase, waitMs } from '../support/own-planbase.ts';
+import { untilAtRest } from '../support/pipeline.ts';
 import { call, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 
@@ -16,7 +17,8 @@ async function store(count: number, planYear: number, price: number) {
     await token(),
     `${Array.from({ length: count }, toLine).join('\n')}\n`,
   );
-  await planbase.untilAtRest();
+  // Beside other suites, indexing that many plans takes about as long as the usual limit.
+  await untilAtRest(5 * waitMs, base);
 }
 
 const list = async (query: string) =>

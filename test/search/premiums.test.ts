@@ -1,7 +1,9 @@
 import { expect, test } from 'bun:test';
+import { holdSearches } from '../support/elasticsearch-proxy.ts';
 import { admin } from '../support/pipeline.ts';
 import { authorize, call } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
+import { startApi } from '../support/role.ts';
 import { createPlans } from '../support/searchable.ts';
 import { makeOrg } from './own-org.ts';
 
@@ -196,8 +198,21 @@ test.each([
   [`county=${whole}&age=40&premiumMax=0.5`, ['premiumMax']],
   ['county=01999&age=40&premiumMax=5', ['county']],
   [`county=${whole}&age=40&planYear=1901&sort=premium`, ['planYear']],
+  [`county=${whole}&age=40&planYear=1901&premiumMax=0.5`, ['planYear', 'premiumMax']],
+  ['county=01999&age=40&planYear=2026&premiumMax=5', ['county']],
 ])('a list with %s is empty, and reports %p as unmatched', async (query, unmatched) => {
   expect(await list(query)).toEqual({ items: [], unmatched });
+});
+
+test('the reasons for an empty list are found without sending the IDs of other years to the index', async () => {
+  const proxy = holdSearches(/"each"/);
+  const { url: base } = await startApi({ ELASTICSEARCH_URLS: proxy.url });
+  const response = await call('GET', `/v1/plans?county=${whole}&age=40&planYear=1901&premiumMax=999`, {
+    base,
+  });
+  expect(await response.json()).toEqual({ items: [], unmatched: ['planYear'] });
+  expect(proxy.searches.join()).toContain('1901');
+  expect(proxy.searches.join()).not.toContain(plans[0].objectId);
 });
 
 test('prices plans of all years and of none, and for admins those of all organizations', async () => {

@@ -1,6 +1,6 @@
 import { type Cost, costs } from '../../../src/es/lists/costs.ts';
 import type { PlanFilter } from '../../../src/es/lists/plan-filter.ts';
-import { findPlans, findUnmatched } from '../../../src/es/lists/plans.ts';
+import { type Condition, findPlans, findUnmatched } from '../../../src/es/lists/plans.ts';
 import type { Client } from '../../../src/handlers/context.ts';
 import { type FoundPage, isCost, type ListRequest } from '../../../src/handlers/lists/list-request.ts';
 import { loadSurcharge } from '../../../src/limits/weights.ts';
@@ -63,20 +63,27 @@ function openMarkets(markets: QuotingContext['markets'], org: string | undefined
 /** @param known the filter with all plans of the county, if they have been priced */
 async function explainEmpty(context: QuotingContext, request: ListRequest, known: PlanFilter | undefined) {
   const narrowed = known ?? (await narrow(context, request, listYears(request.filter))).narrowed;
-  const isOfShopper = (name: keyof PlanFilter) => name === 'county' || name === 'premiumMax';
-  let unmatched = await findUnmatched(context.search, narrowed, request.page);
-  // Each condition counts alone, so these may still match in another year.
-  if (listYears(request.filter) !== undefined && unmatched.some(isOfShopper)) {
-    try {
-      const allYears = await narrow(context, request, undefined);
-      unmatched = await findUnmatched(context.search, allYears.narrowed, request.page);
-    } catch (error) {
-      // The list is right without this hint, and must not fail for years that nobody asked for.
-      if (!(error instanceof TooManyPlans)) throw error;
-      unmatched = unmatched.filter((name) => !isOfShopper(name));
-    }
+  // These two are lists of up to thousands of plan IDs. They are unmatched if they are empty, so the index is not asked.
+  const { county, premiumMax, ...others } = narrowed;
+  const unmatched = await findUnmatched(context.search, others, request.page);
+  if (unmatched.includes('org')) return unmatched;
+  const ofShopper = listUnmatched(narrowed);
+  if (ofShopper.length === 0 || listYears(request.filter) === undefined) return [...unmatched, ...ofShopper];
+  try {
+    // Each condition counts alone, so these may still match in another year.
+    const allYears = await narrow(context, request, undefined);
+    return [...unmatched, ...listUnmatched(allYears.narrowed)];
+  } catch (error) {
+    // The list is right without this hint, and must not fail for years that nobody asked for.
+    if (error instanceof TooManyPlans) return unmatched;
+    throw error;
   }
-  return unmatched.filter((name) => name !== 'premiumMax' || !unmatched.includes('county'));
+}
+
+/** Returns the shopper's condition that no plan meets. Where no plan is sold, the price is not to blame. */
+function listUnmatched({ county, premiumMax }: PlanFilter): Condition[] {
+  if (county?.length === 0) return ['county'];
+  return premiumMax?.length === 0 ? ['premiumMax'] : [];
 }
 
 function toDollars(cents: Costs = {}): { [Name in Cost]?: number } {
