@@ -54,16 +54,22 @@ export const doctor = defineCommand(
 
 async function checkAll(config: Config, values: Values<typeof options>, env: Environment): Promise<number> {
   const { json, token, 'rabbitmq-management': management } = values;
-  const { authIssuer, authIssuers, redisUrl, rabbitmqUrl, elasticsearchUrls } = config;
+  const { authIssuer, authIssuers, redisUrl, redisSentinels, rabbitmqUrl, elasticsearchUrls } = config;
   const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
   // HTTPS indicates production, because the token issuer of `./dev up` has no TLS.
   const isProduction = authIssuer.startsWith('https:');
-  const redisSettings = config.redisSentinels === undefined ? 'REDIS_URL' : 'REDIS_URL and REDIS_SENTINELS';
+  const redisSettings = redisSentinels === undefined ? 'REDIS_URL' : 'REDIS_URL and REDIS_SENTINELS';
   const searchSetting = `ELASTICSEARCH_URLS${config.elasticsearchApiKey === undefined ? '' : ' and ELASTICSEARCH_API_KEY'}`;
   // The printed commands need this file as an option, because neither curl nor redis-cli reads the variable.
   const caFile = env['NODE_EXTRA_CA_CERTS'] ? resolve(env['NODE_EXTRA_CA_CERTS']) : undefined;
+  // They connect now, so that they are ready if Redis does not answer.
+  const sentinels = new Sentinels(
+    redisSentinels ?? [],
+    config.redisSentinelName,
+    redisUrl.startsWith('rediss:'),
+  );
   const found = await Promise.all([
-    withSentinels(config, redisSettings, withRedis(config, caFile)),
+    orUnreachable('redis', redisSettings, withRedis(config, caFile), () => checkSentinels(sentinels)),
     orUnreachable('rabbitmq', 'RABBITMQ_URL', checkRabbitmq(rabbitmqUrl)),
     management === undefined
       ? checkLocalQueues(config, env)
@@ -85,7 +91,7 @@ async function checkAll(config: Config, values: Values<typeof options>, env: Env
             checkToken(openAuthentication(config, logger, async () => token).authenticate, token),
           ),
         ]),
-  ]);
+  ]).finally(() => sentinels.close());
   const results = found.flat();
   const lines = json ? results.map((result) => JSON.stringify(result)) : toReport(results);
   for (const line of lines) console.log(hidePasswords(line));
@@ -102,11 +108,12 @@ async function orUnreachable(
   part: Finding['part'],
   setting: string,
   checking: Promise<(Finding | Note)[]>,
+  findCauses: () => Promise<Finding[]> = async () => [],
 ): Promise<(Finding | Note)[]> {
   try {
     return await checking;
   } catch (error) {
-    return [describeFailedCheck(part, setting, error)];
+    return [describeFailedCheck(part, setting, error), ...(await findCauses())];
   }
 }
 
@@ -127,22 +134,6 @@ async function checkLocalQueues(config: Config, env: Environment): Promise<(Find
 
 async function withManagement(url: string, config: Config): Promise<(Finding | Note)[]> {
   return [...(await checkQueues(url, config)), ...(await checkQueuesAreListed(url, config))];
-}
-
-/** Like `orUnreachable` for Redis. If the check fails, any Sentinels are asked whether they can replace the primary. */
-async function withSentinels(
-  { redisUrl, redisSentinels, redisSentinelName }: Config,
-  setting: string,
-  checking: Promise<(Finding | Note)[]>,
-): Promise<(Finding | Note)[]> {
-  const sentinels = new Sentinels(redisSentinels ?? [], redisSentinelName, redisUrl.startsWith('rediss:'));
-  try {
-    return await checking;
-  } catch (error) {
-    return [describeFailedCheck('redis', setting, error), ...(await checkSentinels(sentinels))];
-  } finally {
-    sentinels.close();
-  }
 }
 
 async function withRedis(config: Config, caFile: string | undefined): Promise<(Finding | Note)[]> {
