@@ -4,28 +4,21 @@ import { documented, readProgramBlock, readProgramParameters } from '../support/
 import { readBlock, readCommand } from '../support/manual.ts';
 import { until } from '../support/until.ts';
 import { type Engine, startEngine } from './engine.ts';
-import { openInstallation } from './installation.ts';
-import { buildImages, placeProject, variables } from './stack.ts';
+import { type Installation, prepareInstallation, standIns, tar } from './installation.ts';
 
 /*
  * An operator meets the manual's emergencies with the manual's own commands: first in the default installation, and then
  * in one with Redis replicas and three RabbitMQ nodes. Each test continues with the volumes of the one before it.
  */
-const tar = process.env['CONTAINERS_ROOT'] ?? '';
-const standIns = '../test/containers/override.yml:../test/containers/one-node.yml';
 const files = `es-cluster.yml:compose.yml:${standIns}`;
 /** A file that only the image of the newer version has. */
 const newerFile = 'examples/newer';
 let engine: Engine;
-let site: ReturnType<typeof openInstallation>;
+let site: Installation;
 
 beforeAll(async () => {
   engine = await startEngine(tar);
-  await placeProject(engine);
-  await buildImages(engine, tar);
-  site = openInstallation(engine);
-  site.save('secrets/elasticsearch_urls', 'http://es01:9200');
-  site.set({ ...variables, COMPOSE_FILE: files, COMPOSE_PROFILES: 'dev' });
+  site = await prepareInstallation(engine, { COMPOSE_FILE: files });
   await site.shell('ln -s /planbase /opt/planbase');
 });
 afterAll(() => engine?.stop());

@@ -3,13 +3,28 @@ import { join } from 'node:path';
 import { planNumber } from '../support/plans.ts';
 import { until } from '../support/until.ts';
 import type { Engine } from './engine.ts';
+import { buildImages, placeProject, variables } from './stack.ts';
 
 export const servers = ['redis', 'redis2', 'redis3'];
 export const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'];
+export const standIns = '../test/containers/override.yml:../test/containers/one-node.yml';
+export const tar = process.env['CONTAINERS_ROOT'] ?? '';
 const api = 'http://127.0.0.1:8080';
 
+export type Installation = ReturnType<typeof openInstallation>;
+
+/** Builds the images, and sets up an installation with one Elasticsearch node and these settings. It starts nothing. */
+export async function prepareInstallation(engine: Engine, settings: Readonly<Record<string, string>>) {
+  await placeProject(engine);
+  await buildImages(engine, tar);
+  const site = openInstallation(engine);
+  site.save('secrets/elasticsearch_urls', 'http://es01:9200');
+  site.set({ ...variables, COMPOSE_PROFILES: 'dev', ...settings });
+  return site;
+}
+
 /** The installation in /planbase/compose as its operator and its clients use it. Compose reads its `.env`. */
-export function openInstallation(engine: Engine) {
+function openInstallation(engine: Engine) {
   const toPath = (name: string) => join(engine.root, 'planbase/compose', name);
   const read = (name: string) => readFileSync(toPath(name), 'utf8').trim();
   /** Runs commands in its folder, up to the first that fails. */

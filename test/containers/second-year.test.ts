@@ -2,30 +2,21 @@ import { afterAll, beforeAll, expect, test } from 'bun:test';
 import { readBlock, readCommand } from '../support/manual.ts';
 import { until } from '../support/until.ts';
 import { type Engine, startEngine } from './engine.ts';
-import { openInstallation, sentinels, servers } from './installation.ts';
-import { buildImages, placeProject, variables } from './stack.ts';
+import { type Installation, prepareInstallation, sentinels, servers, standIns, tar } from './installation.ts';
 
 /*
  * One installation with Redis replicas goes through the later changes of the manual, with the manual's own commands.
  * Each test continues with the volumes of the one before it, and ends by looking for every write that was confirmed.
  */
-const tar = process.env['CONTAINERS_ROOT'] ?? '';
-const standIns = '../test/containers/override.yml:../test/containers/one-node.yml';
 const files = `es-cluster.yml:compose.yml:redis-replicas.yml:${standIns}`;
 const raisedLimits = servers.map(() => 8 * 2 ** 30);
 let engine: Engine;
-let site: ReturnType<typeof openInstallation>;
+let site: Installation;
 
 beforeAll(async () => {
   engine = await startEngine(tar);
-  await placeProject(engine);
-  await buildImages(engine, tar);
-  site = openInstallation(engine);
-  site.save('secrets/elasticsearch_urls', 'http://es01:9200');
-  site.set({
-    ...variables,
+  site = await prepareInstallation(engine, {
     COMPOSE_FILE: files,
-    COMPOSE_PROFILES: 'dev',
     REDIS_MEMORY: '12mb',
     PUBLIC_ORG: 'example.com',
     REQUESTS_PER_ADDRESS: '5',
