@@ -1,4 +1,4 @@
-import{r,e,hr}from"./main-j2hsayya.js";var l=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,hr}from"./main-060wafrh.js";var l=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
