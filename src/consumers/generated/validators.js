@@ -253,11 +253,6 @@ function validate2212(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/waits", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
       }
     }
-    if (data.cell !== undefined && func3.call(data, "cell")) {
-      if (typeof data.cell !== "string") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/cell", keyword: "type", params: { type: "string" }, message: "must be string" });
-      }
-    }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
@@ -319,11 +314,6 @@ function validate435(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.waits !== undefined && func3.call(data, "waits")) {
       if (typeof data.waits !== "boolean") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/waits", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
-      }
-    }
-    if (data.cell !== undefined && func3.call(data, "cell")) {
-      if (typeof data.cell !== "string") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/cell", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
     }
   } else {

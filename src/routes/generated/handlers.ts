@@ -1578,7 +1578,7 @@ export type AllHandlers<Context> = {
   readonly [Id in OperationId]: (request: Requests[Id], context: Context) => Answers[Id] | Promise<Answers[Id]>;
 };
 
-type OptionalId = 'searchPlanIndex' | 'listPlanIndex' | 'countPlanIndex' | 'countWholePlanIndex' | 'multiSearch' | 'multiSearchPlanIndex' | 'searchAnyIndex' | 'listAnyIndex' | 'countAnyIndex' | 'countWholeAnyIndex' | 'getPlanDocument' | 'getPlanDocuments' | 'getAnyDocuments' | 'continueScroll' | 'closeScroll' | 'openPointInTime' | 'closePointInTime' | 'getPlanIndex' | 'pingPlanIndex' | 'findPlanFields' | 'listPlanFields' | 'getBase' | 'getConsumers' | 'getMe' | 'getSignIn';
+type OptionalId = never;
 
 /** The handlers with some operations optional, so that programs still compile when the contract gains one. */
 export type Handlers<Context> = Omit<AllHandlers<Context>, OptionalId> & Partial<Pick<AllHandlers<Context>, OptionalId>>;

@@ -101,6 +101,285 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/search', allow: 'OPTIONS, POST', accepts: { 'accept-post': 'application/json' } },
     })
+    .post('/v1/elastic/plans/_search', answer('searchPlanIndex'), {
+      operation: { id: 'searchPlanIndex', path: '/v1/elastic/plans/_search', answers: answers.searchPlanIndex },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.searchPlanIndexInput.parameters,
+      requestBody: inputs.searchPlanIndexInput.requestBody,
+      parse: 'none',
+    })
+    .get('/v1/elastic/plans/_search', answer('listPlanIndex'), {
+      operation: { id: 'listPlanIndex', path: '/v1/elastic/plans/_search', answers: answers.listPlanIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.listPlanIndexInput.parameters,
+    })
+    .all('/v1/elastic/plans/_search', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_search',
+        allow: 'GET, HEAD, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .post('/v1/elastic/plans/_count', answer('countPlanIndex'), {
+      operation: { id: 'countPlanIndex', path: '/v1/elastic/plans/_count', answers: answers.countPlanIndex },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.countPlanIndexInput.parameters,
+      requestBody: inputs.countPlanIndexInput.requestBody,
+      parse: 'none',
+    })
+    .get('/v1/elastic/plans/_count', answer('countWholePlanIndex'), {
+      operation: { id: 'countWholePlanIndex', path: '/v1/elastic/plans/_count', answers: answers.countWholePlanIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.countWholePlanIndexInput.parameters,
+    })
+    .all('/v1/elastic/plans/_count', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_count',
+        allow: 'GET, HEAD, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .post('/v1/elastic/_msearch', answer('multiSearch'), {
+      operation: { id: 'multiSearch', path: '/v1/elastic/_msearch', answers: answers.multiSearch },
+      scopes: ['plans:read'],
+      consumes: {
+        required: true,
+        mediaTypes: ['application/x-ndjson', 'application/vnd.elasticsearch+x-ndjson', 'application/json'],
+      },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.multiSearchInput.parameters,
+      requestBody: inputs.multiSearchInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/elastic/_msearch', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/_msearch',
+        allow: 'OPTIONS, POST',
+        accepts: {
+          'accept-post': 'application/x-ndjson, application/vnd.elasticsearch+x-ndjson, application/json',
+        },
+      },
+    })
+    .post('/v1/elastic/plans/_msearch', answer('multiSearchPlanIndex'), {
+      operation: { id: 'multiSearchPlanIndex', path: '/v1/elastic/plans/_msearch', answers: answers.multiSearchPlanIndex },
+      scopes: ['plans:read'],
+      consumes: {
+        required: true,
+        mediaTypes: ['application/x-ndjson', 'application/vnd.elasticsearch+x-ndjson', 'application/json'],
+      },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.multiSearchPlanIndexInput.parameters,
+      requestBody: inputs.multiSearchPlanIndexInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/elastic/plans/_msearch', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_msearch',
+        allow: 'OPTIONS, POST',
+        accepts: {
+          'accept-post': 'application/x-ndjson, application/vnd.elasticsearch+x-ndjson, application/json',
+        },
+      },
+    })
+    .post('/v1/elastic/_search', answer('searchAnyIndex'), {
+      operation: { id: 'searchAnyIndex', path: '/v1/elastic/_search', answers: answers.searchAnyIndex },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.searchAnyIndexInput.parameters,
+      requestBody: inputs.searchAnyIndexInput.requestBody,
+      parse: 'none',
+    })
+    .get('/v1/elastic/_search', answer('listAnyIndex'), {
+      operation: { id: 'listAnyIndex', path: '/v1/elastic/_search', answers: answers.listAnyIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.listAnyIndexInput.parameters,
+    })
+    .all('/v1/elastic/_search', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/_search',
+        allow: 'GET, HEAD, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .post('/v1/elastic/_count', answer('countAnyIndex'), {
+      operation: { id: 'countAnyIndex', path: '/v1/elastic/_count', answers: answers.countAnyIndex },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.countAnyIndexInput.parameters,
+      requestBody: inputs.countAnyIndexInput.requestBody,
+      parse: 'none',
+    })
+    .get('/v1/elastic/_count', answer('countWholeAnyIndex'), {
+      operation: { id: 'countWholeAnyIndex', path: '/v1/elastic/_count', answers: answers.countWholeAnyIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.countWholeAnyIndexInput.parameters,
+    })
+    .all('/v1/elastic/_count', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/_count',
+        allow: 'GET, HEAD, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .get('/v1/elastic/plans/_doc/:id', answer('getPlanDocument'), {
+      operation: { id: 'getPlanDocument', path: '/v1/elastic/plans/_doc/{id}', answers: answers.getPlanDocument },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.getPlanDocumentInput.parameters,
+    })
+    .all('/v1/elastic/plans/_doc/:id', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/elastic/plans/_doc/{id}', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
+    .post('/v1/elastic/plans/_mget', answer('getPlanDocuments'), {
+      operation: { id: 'getPlanDocuments', path: '/v1/elastic/plans/_mget', answers: answers.getPlanDocuments },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.getPlanDocumentsInput.parameters,
+      requestBody: inputs.getPlanDocumentsInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/elastic/plans/_mget', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_mget',
+        allow: 'OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .post('/v1/elastic/_mget', answer('getAnyDocuments'), {
+      operation: { id: 'getAnyDocuments', path: '/v1/elastic/_mget', answers: answers.getAnyDocuments },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.getAnyDocumentsInput.parameters,
+      requestBody: inputs.getAnyDocumentsInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/elastic/_mget', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/_mget',
+        allow: 'OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .post('/v1/elastic/_search/scroll', answer('continueScroll'), {
+      operation: { id: 'continueScroll', path: '/v1/elastic/_search/scroll', answers: answers.continueScroll },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.continueScrollInput.parameters,
+      requestBody: inputs.continueScrollInput.requestBody,
+      parse: 'none',
+    })
+    .delete('/v1/elastic/_search/scroll', answer('closeScroll'), {
+      operation: { id: 'closeScroll', path: '/v1/elastic/_search/scroll', answers: answers.closeScroll },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.closeScrollInput.parameters,
+      requestBody: inputs.closeScrollInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/elastic/_search/scroll', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/_search/scroll',
+        allow: 'DELETE, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .post('/v1/elastic/plans/_pit', answer('openPointInTime'), {
+      operation: { id: 'openPointInTime', path: '/v1/elastic/plans/_pit', answers: answers.openPointInTime },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.openPointInTimeInput.parameters,
+      requestBody: inputs.openPointInTimeInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/elastic/plans/_pit', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_pit',
+        allow: 'OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
+    .delete('/v1/elastic/_pit', answer('closePointInTime'), {
+      operation: { id: 'closePointInTime', path: '/v1/elastic/_pit', answers: answers.closePointInTime },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.closePointInTimeInput.parameters,
+      requestBody: inputs.closePointInTimeInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/elastic/_pit', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/elastic/_pit', allow: 'DELETE, OPTIONS', accepts: {} },
+    })
+    .get('/v1/elastic/plans', answer('getPlanIndex'), {
+      operation: { id: 'getPlanIndex', path: '/v1/elastic/plans', answers: answers.getPlanIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.getPlanIndexInput.parameters,
+    })
+    .all('/v1/elastic/plans', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/elastic/plans', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
+    .get('/v1/elastic', answer('pingPlanIndex'), {
+      operation: { id: 'pingPlanIndex', path: '/v1/elastic', answers: answers.pingPlanIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.pingPlanIndexInput.parameters,
+    })
+    .all('/v1/elastic', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/elastic', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
+    .post('/v1/elastic/plans/_field_caps', answer('findPlanFields'), {
+      operation: { id: 'findPlanFields', path: '/v1/elastic/plans/_field_caps', answers: answers.findPlanFields },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.findPlanFieldsInput.parameters,
+      requestBody: inputs.findPlanFieldsInput.requestBody,
+      parse: 'none',
+    })
+    .get('/v1/elastic/plans/_field_caps', answer('listPlanFields'), {
+      operation: { id: 'listPlanFields', path: '/v1/elastic/plans/_field_caps', answers: answers.listPlanFields },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.listPlanFieldsInput.parameters,
+    })
+    .all('/v1/elastic/plans/_field_caps', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_field_caps',
+        allow: 'GET, HEAD, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    })
     .get('/v1/plans/:objectId', answer('getPlan'), {
       operation: { id: 'getPlan', path: '/v1/plans/{objectId}', answers: answers.getPlan, publicExcept: ['asOf'] },
       scopes: ['plans:read'],
@@ -163,6 +442,20 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: {
         path: '/v1/plans/{objectId}/revisions/{revision}',
+        allow: 'GET, HEAD, OPTIONS',
+        accepts: {},
+      },
+    })
+    .get('/v1/plans/:objectId/revisions/:revision/base', answer('getBase'), {
+      operation: { id: 'getBase', path: '/v1/plans/{objectId}/revisions/{revision}/base', answers: answers.getBase },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.getBaseInput.parameters,
+    })
+    .all('/v1/plans/:objectId/revisions/:revision/base', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/plans/{objectId}/revisions/{revision}/base',
         allow: 'GET, HEAD, OPTIONS',
         accepts: {},
       },
@@ -360,6 +653,16 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/pipeline', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
+    .get('/v1/pipeline/consumers', answer('getConsumers'), {
+      operation: { id: 'getConsumers', path: '/v1/pipeline/consumers', answers: answers.getConsumers },
+      scopes: ['plans:admin'],
+      produces: ['application/json'],
+      parameters: inputs.getConsumersInput.parameters,
+    })
+    .all('/v1/pipeline/consumers', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/pipeline/consumers', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
     .get('/v1/dead-letters', answer('listDeadLetters'), {
       operation: { id: 'listDeadLetters', path: '/v1/dead-letters', answers: answers.listDeadLetters },
       scopes: ['plans:admin'],
@@ -452,6 +755,25 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/exports', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
+    .get('/v1/me', answer('getMe'), {
+      operation: { id: 'getMe', path: '/v1/me', answers: answers.getMe },
+      scopes: [],
+      produces: ['application/json'],
+      parameters: inputs.getMeInput.parameters,
+    })
+    .all('/v1/me', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/me', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
+    .get('/v1/sign-in', answer('getSignIn'), {
+      operation: { id: 'getSignIn', path: '/v1/sign-in', answers: answers.getSignIn },
+      produces: ['application/json'],
+      parameters: inputs.getSignInInput.parameters,
+    })
+    .all('/v1/sign-in', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/sign-in', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
     .get('/livez', answer('getLiveness'), {
       operation: { id: 'getLiveness', path: '/livez', answers: answers.getLiveness },
       produces: ['application/json'],
@@ -479,379 +801,5 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/metrics', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     });
-  const routes1 = addIf(handlers.searchPlanIndex !== undefined, routes0, (routes) => routes
-    .post('/v1/elastic/plans/_search', answer('searchPlanIndex'), {
-      operation: { id: 'searchPlanIndex', path: '/v1/elastic/plans/_search', answers: answers.searchPlanIndex },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.searchPlanIndexInput.parameters,
-      requestBody: inputs.searchPlanIndexInput.requestBody,
-      parse: 'none',
-    }));
-  const routes2 = addIf(handlers.listPlanIndex !== undefined, routes1, (routes) => routes
-    .get('/v1/elastic/plans/_search', answer('listPlanIndex'), {
-      operation: { id: 'listPlanIndex', path: '/v1/elastic/plans/_search', answers: answers.listPlanIndex },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.listPlanIndexInput.parameters,
-    }));
-  const routes3 = addIf(handlers.searchPlanIndex !== undefined || handlers.listPlanIndex !== undefined, routes2, (routes) => routes
-    .all('/v1/elastic/plans/_search', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/plans/_search',
-        allow: 'GET, HEAD, OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes4 = addIf(handlers.countPlanIndex !== undefined, routes3, (routes) => routes
-    .post('/v1/elastic/plans/_count', answer('countPlanIndex'), {
-      operation: { id: 'countPlanIndex', path: '/v1/elastic/plans/_count', answers: answers.countPlanIndex },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.countPlanIndexInput.parameters,
-      requestBody: inputs.countPlanIndexInput.requestBody,
-      parse: 'none',
-    }));
-  const routes5 = addIf(handlers.countWholePlanIndex !== undefined, routes4, (routes) => routes
-    .get('/v1/elastic/plans/_count', answer('countWholePlanIndex'), {
-      operation: { id: 'countWholePlanIndex', path: '/v1/elastic/plans/_count', answers: answers.countWholePlanIndex },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.countWholePlanIndexInput.parameters,
-    }));
-  const routes6 = addIf(handlers.countPlanIndex !== undefined || handlers.countWholePlanIndex !== undefined, routes5, (routes) => routes
-    .all('/v1/elastic/plans/_count', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/plans/_count',
-        allow: 'GET, HEAD, OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes7 = addIf(handlers.multiSearch !== undefined, routes6, (routes) => routes
-    .post('/v1/elastic/_msearch', answer('multiSearch'), {
-      operation: { id: 'multiSearch', path: '/v1/elastic/_msearch', answers: answers.multiSearch },
-      scopes: ['plans:read'],
-      consumes: {
-        required: true,
-        mediaTypes: ['application/x-ndjson', 'application/vnd.elasticsearch+x-ndjson', 'application/json'],
-      },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.multiSearchInput.parameters,
-      requestBody: inputs.multiSearchInput.requestBody,
-      parse: 'none',
-    }));
-  const routes8 = addIf(handlers.multiSearch !== undefined, routes7, (routes) => routes
-    .all('/v1/elastic/_msearch', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/_msearch',
-        allow: 'OPTIONS, POST',
-        accepts: {
-          'accept-post': 'application/x-ndjson, application/vnd.elasticsearch+x-ndjson, application/json',
-        },
-      },
-    }));
-  const routes9 = addIf(handlers.multiSearchPlanIndex !== undefined, routes8, (routes) => routes
-    .post('/v1/elastic/plans/_msearch', answer('multiSearchPlanIndex'), {
-      operation: { id: 'multiSearchPlanIndex', path: '/v1/elastic/plans/_msearch', answers: answers.multiSearchPlanIndex },
-      scopes: ['plans:read'],
-      consumes: {
-        required: true,
-        mediaTypes: ['application/x-ndjson', 'application/vnd.elasticsearch+x-ndjson', 'application/json'],
-      },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.multiSearchPlanIndexInput.parameters,
-      requestBody: inputs.multiSearchPlanIndexInput.requestBody,
-      parse: 'none',
-    }));
-  const routes10 = addIf(handlers.multiSearchPlanIndex !== undefined, routes9, (routes) => routes
-    .all('/v1/elastic/plans/_msearch', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/plans/_msearch',
-        allow: 'OPTIONS, POST',
-        accepts: {
-          'accept-post': 'application/x-ndjson, application/vnd.elasticsearch+x-ndjson, application/json',
-        },
-      },
-    }));
-  const routes11 = addIf(handlers.searchAnyIndex !== undefined, routes10, (routes) => routes
-    .post('/v1/elastic/_search', answer('searchAnyIndex'), {
-      operation: { id: 'searchAnyIndex', path: '/v1/elastic/_search', answers: answers.searchAnyIndex },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.searchAnyIndexInput.parameters,
-      requestBody: inputs.searchAnyIndexInput.requestBody,
-      parse: 'none',
-    }));
-  const routes12 = addIf(handlers.listAnyIndex !== undefined, routes11, (routes) => routes
-    .get('/v1/elastic/_search', answer('listAnyIndex'), {
-      operation: { id: 'listAnyIndex', path: '/v1/elastic/_search', answers: answers.listAnyIndex },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.listAnyIndexInput.parameters,
-    }));
-  const routes13 = addIf(handlers.searchAnyIndex !== undefined || handlers.listAnyIndex !== undefined, routes12, (routes) => routes
-    .all('/v1/elastic/_search', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/_search',
-        allow: 'GET, HEAD, OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes14 = addIf(handlers.countAnyIndex !== undefined, routes13, (routes) => routes
-    .post('/v1/elastic/_count', answer('countAnyIndex'), {
-      operation: { id: 'countAnyIndex', path: '/v1/elastic/_count', answers: answers.countAnyIndex },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.countAnyIndexInput.parameters,
-      requestBody: inputs.countAnyIndexInput.requestBody,
-      parse: 'none',
-    }));
-  const routes15 = addIf(handlers.countWholeAnyIndex !== undefined, routes14, (routes) => routes
-    .get('/v1/elastic/_count', answer('countWholeAnyIndex'), {
-      operation: { id: 'countWholeAnyIndex', path: '/v1/elastic/_count', answers: answers.countWholeAnyIndex },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.countWholeAnyIndexInput.parameters,
-    }));
-  const routes16 = addIf(handlers.countAnyIndex !== undefined || handlers.countWholeAnyIndex !== undefined, routes15, (routes) => routes
-    .all('/v1/elastic/_count', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/_count',
-        allow: 'GET, HEAD, OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes17 = addIf(handlers.getPlanDocument !== undefined, routes16, (routes) => routes
-    .get('/v1/elastic/plans/_doc/:id', answer('getPlanDocument'), {
-      operation: { id: 'getPlanDocument', path: '/v1/elastic/plans/_doc/{id}', answers: answers.getPlanDocument },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.getPlanDocumentInput.parameters,
-    }));
-  const routes18 = addIf(handlers.getPlanDocument !== undefined, routes17, (routes) => routes
-    .all('/v1/elastic/plans/_doc/:id', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/elastic/plans/_doc/{id}', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    }));
-  const routes19 = addIf(handlers.getPlanDocuments !== undefined, routes18, (routes) => routes
-    .post('/v1/elastic/plans/_mget', answer('getPlanDocuments'), {
-      operation: { id: 'getPlanDocuments', path: '/v1/elastic/plans/_mget', answers: answers.getPlanDocuments },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.getPlanDocumentsInput.parameters,
-      requestBody: inputs.getPlanDocumentsInput.requestBody,
-      parse: 'none',
-    }));
-  const routes20 = addIf(handlers.getPlanDocuments !== undefined, routes19, (routes) => routes
-    .all('/v1/elastic/plans/_mget', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/plans/_mget',
-        allow: 'OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes21 = addIf(handlers.getAnyDocuments !== undefined, routes20, (routes) => routes
-    .post('/v1/elastic/_mget', answer('getAnyDocuments'), {
-      operation: { id: 'getAnyDocuments', path: '/v1/elastic/_mget', answers: answers.getAnyDocuments },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.getAnyDocumentsInput.parameters,
-      requestBody: inputs.getAnyDocumentsInput.requestBody,
-      parse: 'none',
-    }));
-  const routes22 = addIf(handlers.getAnyDocuments !== undefined, routes21, (routes) => routes
-    .all('/v1/elastic/_mget', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/_mget',
-        allow: 'OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes23 = addIf(handlers.continueScroll !== undefined, routes22, (routes) => routes
-    .post('/v1/elastic/_search/scroll', answer('continueScroll'), {
-      operation: { id: 'continueScroll', path: '/v1/elastic/_search/scroll', answers: answers.continueScroll },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.continueScrollInput.parameters,
-      requestBody: inputs.continueScrollInput.requestBody,
-      parse: 'none',
-    }));
-  const routes24 = addIf(handlers.closeScroll !== undefined, routes23, (routes) => routes
-    .delete('/v1/elastic/_search/scroll', answer('closeScroll'), {
-      operation: { id: 'closeScroll', path: '/v1/elastic/_search/scroll', answers: answers.closeScroll },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.closeScrollInput.parameters,
-      requestBody: inputs.closeScrollInput.requestBody,
-      parse: 'none',
-    }));
-  const routes25 = addIf(handlers.continueScroll !== undefined || handlers.closeScroll !== undefined, routes24, (routes) => routes
-    .all('/v1/elastic/_search/scroll', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/_search/scroll',
-        allow: 'DELETE, OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes26 = addIf(handlers.openPointInTime !== undefined, routes25, (routes) => routes
-    .post('/v1/elastic/plans/_pit', answer('openPointInTime'), {
-      operation: { id: 'openPointInTime', path: '/v1/elastic/plans/_pit', answers: answers.openPointInTime },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.openPointInTimeInput.parameters,
-      requestBody: inputs.openPointInTimeInput.requestBody,
-      parse: 'none',
-    }));
-  const routes27 = addIf(handlers.openPointInTime !== undefined, routes26, (routes) => routes
-    .all('/v1/elastic/plans/_pit', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/plans/_pit',
-        allow: 'OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes28 = addIf(handlers.closePointInTime !== undefined, routes27, (routes) => routes
-    .delete('/v1/elastic/_pit', answer('closePointInTime'), {
-      operation: { id: 'closePointInTime', path: '/v1/elastic/_pit', answers: answers.closePointInTime },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.closePointInTimeInput.parameters,
-      requestBody: inputs.closePointInTimeInput.requestBody,
-      parse: 'none',
-    }));
-  const routes29 = addIf(handlers.closePointInTime !== undefined, routes28, (routes) => routes
-    .all('/v1/elastic/_pit', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/elastic/_pit', allow: 'DELETE, OPTIONS', accepts: {} },
-    }));
-  const routes30 = addIf(handlers.getPlanIndex !== undefined, routes29, (routes) => routes
-    .get('/v1/elastic/plans', answer('getPlanIndex'), {
-      operation: { id: 'getPlanIndex', path: '/v1/elastic/plans', answers: answers.getPlanIndex },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.getPlanIndexInput.parameters,
-    }));
-  const routes31 = addIf(handlers.getPlanIndex !== undefined, routes30, (routes) => routes
-    .all('/v1/elastic/plans', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/elastic/plans', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    }));
-  const routes32 = addIf(handlers.pingPlanIndex !== undefined, routes31, (routes) => routes
-    .get('/v1/elastic', answer('pingPlanIndex'), {
-      operation: { id: 'pingPlanIndex', path: '/v1/elastic', answers: answers.pingPlanIndex },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.pingPlanIndexInput.parameters,
-    }));
-  const routes33 = addIf(handlers.pingPlanIndex !== undefined, routes32, (routes) => routes
-    .all('/v1/elastic', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/elastic', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    }));
-  const routes34 = addIf(handlers.findPlanFields !== undefined, routes33, (routes) => routes
-    .post('/v1/elastic/plans/_field_caps', answer('findPlanFields'), {
-      operation: { id: 'findPlanFields', path: '/v1/elastic/plans/_field_caps', answers: answers.findPlanFields },
-      scopes: ['plans:read'],
-      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.findPlanFieldsInput.parameters,
-      requestBody: inputs.findPlanFieldsInput.requestBody,
-      parse: 'none',
-    }));
-  const routes35 = addIf(handlers.listPlanFields !== undefined, routes34, (routes) => routes
-    .get('/v1/elastic/plans/_field_caps', answer('listPlanFields'), {
-      operation: { id: 'listPlanFields', path: '/v1/elastic/plans/_field_caps', answers: answers.listPlanFields },
-      scopes: ['plans:read'],
-      produces: ['application/json', 'application/vnd.elasticsearch+json'],
-      parameters: inputs.listPlanFieldsInput.parameters,
-    }));
-  const routes36 = addIf(handlers.findPlanFields !== undefined || handlers.listPlanFields !== undefined, routes35, (routes) => routes
-    .all('/v1/elastic/plans/_field_caps', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/elastic/plans/_field_caps',
-        allow: 'GET, HEAD, OPTIONS, POST',
-        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
-      },
-    }));
-  const routes37 = addIf(handlers.getBase !== undefined, routes36, (routes) => routes
-    .get('/v1/plans/:objectId/revisions/:revision/base', answer('getBase'), {
-      operation: { id: 'getBase', path: '/v1/plans/{objectId}/revisions/{revision}/base', answers: answers.getBase },
-      scopes: ['plans:read'],
-      produces: ['application/json'],
-      parameters: inputs.getBaseInput.parameters,
-    }));
-  const routes38 = addIf(handlers.getBase !== undefined, routes37, (routes) => routes
-    .all('/v1/plans/:objectId/revisions/:revision/base', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/plans/{objectId}/revisions/{revision}/base',
-        allow: 'GET, HEAD, OPTIONS',
-        accepts: {},
-      },
-    }));
-  const routes39 = addIf(handlers.getConsumers !== undefined, routes38, (routes) => routes
-    .get('/v1/pipeline/consumers', answer('getConsumers'), {
-      operation: { id: 'getConsumers', path: '/v1/pipeline/consumers', answers: answers.getConsumers },
-      scopes: ['plans:admin'],
-      produces: ['application/json'],
-      parameters: inputs.getConsumersInput.parameters,
-    }));
-  const routes40 = addIf(handlers.getConsumers !== undefined, routes39, (routes) => routes
-    .all('/v1/pipeline/consumers', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/pipeline/consumers', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    }));
-  const routes41 = addIf(handlers.getMe !== undefined, routes40, (routes) => routes
-    .get('/v1/me', answer('getMe'), {
-      operation: { id: 'getMe', path: '/v1/me', answers: answers.getMe },
-      scopes: [],
-      produces: ['application/json'],
-      parameters: inputs.getMeInput.parameters,
-    }));
-  const routes42 = addIf(handlers.getMe !== undefined, routes41, (routes) => routes
-    .all('/v1/me', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/me', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    }));
-  const routes43 = addIf(handlers.getSignIn !== undefined, routes42, (routes) => routes
-    .get('/v1/sign-in', answer('getSignIn'), {
-      operation: { id: 'getSignIn', path: '/v1/sign-in', answers: answers.getSignIn },
-      produces: ['application/json'],
-      parameters: inputs.getSignInInput.parameters,
-    }));
-  const routes44 = addIf(handlers.getSignIn !== undefined, routes43, (routes) => routes
-    .all('/v1/sign-in', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/sign-in', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    }));
-  return routes44;
-}
-
-/**
- * Leaves out an optional operation that has no handler, so that it cannot hide a route that the app had before the
- * contract gained the operation. The type has the route in either case, as it has the others without a handler.
- */
-function addIf<Before, After>(hasHandler: boolean, routes: Before, add: (routes: Before) => After): After {
-  return hasHandler ? add(routes) : (routes as unknown as After);
+  return routes0;
 }

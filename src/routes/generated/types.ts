@@ -4020,8 +4020,6 @@ export interface components {
             trace: string;
             /** @description Whether a client is waiting for the change to become searchable. */
             waits?: boolean;
-            /** @description Never set, and ignored. Kept for compatibility. */
-            cell?: string;
         };
         /** @description Several announcements in one message. Each succeeds or fails on its own. */
         AnnouncementBatch: {

@@ -1,1 +1,0 @@
-export { splitJson } from '../../../../src/client/files/split-json.ts';

@@ -1,2 +1,0 @@
-export * from '../../../../../insurance/handlers/markets.ts';
-export { chooseOrg } from '../../../../../src/handlers/choose-org.ts';

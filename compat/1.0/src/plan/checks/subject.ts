@@ -1,2 +1,0 @@
-export * from '../../../../../insurance/rules/checks/subject.ts';
-export { hasPrice } from '../../../../../src/plan/has-price.ts';

@@ -1,1 +1,0 @@
-export { PipelineView as OperationsView } from '../../../../../../web/admin/pipeline/view.tsx';

@@ -1,1 +1,0 @@
-export { toPlan } from '../../../../../../web/admin/console/open-plan.ts';

@@ -1,2 +1,0 @@
-export { Warnings } from '../../../../../../web/shop/plan/warnings.tsx';
-export * from '../../../../../../web/shop/renewal/notes.tsx';

@@ -1,2 +1,0 @@
-export { SortBy } from '../../../../../web/analyst/position/sort-by.tsx';
-export * from '../../../../../web/ui/filters.tsx';

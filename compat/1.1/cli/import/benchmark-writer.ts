@@ -1,1 +1,0 @@
-export { TableWriter as BenchmarkWriter } from '../../../../cli/import/table-writer.ts';
