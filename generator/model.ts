@@ -33,8 +33,6 @@ export interface Operation {
   readonly scopes: readonly string[] | undefined;
   /** Undefined unless the operation is `x-public`: the query parameters that still require a token. */
   readonly publicExcept: readonly string[] | undefined;
-  /** From `x-handler`. */
-  readonly isHandlerOptional: boolean;
   readonly parameters: readonly Parameter[];
   readonly body: RequestBody | undefined;
   /** In order of status. */

@@ -22,7 +22,6 @@ export function emitHandlers(model: Model, imports: Imports): string {
   );
   const names = model.operations.flatMap(({ answers: all }) => all.flatMap(({ headers }) => headers));
   const headerNames = [...new Set(names.map(({ name }) => quoted(name.toLowerCase())))].sort();
-  const optional = model.operations.filter(({ isHandlerOptional }) => isHandlerOptional);
   const text = `
 /** All response headers of the contract. */
 type HeaderName = ${headerNames.join(' | ') || 'never'};
@@ -44,14 +43,9 @@ ${answers.join('')}}
 export type OperationId = keyof Requests;
 
 /** One function for each operation. The application passes \`Context\` to all of them. */
-export type AllHandlers<Context> = {
+export type Handlers<Context> = {
   readonly [Id in OperationId]: (request: Requests[Id], context: Context) => Answers[Id] | Promise<Answers[Id]>;
 };
-
-type OptionalId = ${optional.map(({ operationId }) => quoted(operationId)).join(' | ') || 'never'};
-
-/** The handlers with some operations optional, so that programs still compile when the contract gains one. */
-export type Handlers<Context> = Omit<AllHandlers<Context>, OptionalId> & Partial<Pick<AllHandlers<Context>, OptionalId>>;
 `;
   const used = ['Body', 'ClientSignal', 'Incoming', 'NoHeaders', 'ProblemAnswer', 'Stream'].filter((name) =>
     new RegExp(`\\b${name}\\b`).test(text),

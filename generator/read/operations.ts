@@ -65,18 +65,10 @@ function readOperation(
     path: template,
     scopes: readScopes(source, path),
     publicExcept: readPublic(source, path, parameters),
-    isHandlerOptional: readIsOptional(source, [...path, 'x-handler']),
     parameters,
     body,
     answers: readAnswers(source, path, operationId, problems),
   };
-}
-
-function readIsOptional(source: Source, path: Path): boolean {
-  const value = source.get(path);
-  if (value !== undefined && value !== 'optional')
-    source.fail(path, 'this x-handler', 'it has only one value', 'write `optional`, or leave it out');
-  return value === 'optional';
 }
 
 /** @param names path up to a parameter, without the names of parameters → the same with names */

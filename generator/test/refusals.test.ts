@@ -63,7 +63,6 @@ const refusals: readonly (readonly [error: string, from: string, to: string])[] 
   // Security and paths
   ['alternatives in security', '- tokens: [lend]', '- tokens: [lend]\n        - {}'],
   ['this x-public', 'operationId: changeBook', 'operationId: changeBook\n      x-public: { except: [lost] }'],
-  ['this x-handler', 'operationId: changeBook', 'operationId: changeBook\n      x-handler: false'],
   ['only bearer tokens', 'type: oauth2', 'type: http'],
   ['segment isbn-{isbn}', '/books/{isbn}:', '/books/isbn-{isbn}:'],
   ['segment books:lend', '/books/{isbn}:', '/books:lend/{isbn}:'],

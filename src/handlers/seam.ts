@@ -5,7 +5,7 @@
  */
 import type { FindCounties } from '../es/reading/places.ts';
 import type { MarketMove, Plan } from '../plan/types.ts';
-import type { AllHandlers } from '../routes/generated/handlers.ts';
+import type { Handlers } from '../routes/generated/handlers.ts';
 import type { Follower } from '../store/cache/follower.ts';
 import type { Caller } from '../store/commit.ts';
 import type { Store } from '../store/connection.ts';
@@ -15,7 +15,7 @@ import type { FoundPage, ListRequest } from './lists/list-request.ts';
 import type { PatchRates } from './patch/partial-plan.ts';
 
 export interface Insurance {
-  readonly operations: Pick<AllHandlers<Context>, InsuranceOperation>;
+  readonly operations: Pick<Handlers<Context>, InsuranceOperation>;
   /** The in-memory caches of the insurance code, which the change stream keeps current. */
   readonly followers: readonly Follower[];
   /** Finds a page of a list by county or cost. Throws `Failure`. */

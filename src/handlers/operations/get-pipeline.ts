@@ -1,5 +1,5 @@
 import { describeLostPlans, lossRemedy } from '../../lib/loss-warning.ts';
-import type { AllHandlers, Handlers } from '../../routes/generated/handlers.ts';
+import type { Handlers } from '../../routes/generated/handlers.ts';
 import { clockWarnings, measureClock } from '../../store/clock.ts';
 import {
   checkDurability,
@@ -78,7 +78,7 @@ export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, co
 };
 
 /** `GET /v1/pipeline/consumers` */
-export const getConsumers: AllHandlers<Context>['getConsumers'] = async (_request, { store }) => {
+export const getConsumers: Handlers<Context>['getConsumers'] = async (_request, { store }) => {
   const counted = await readConsumers(store);
   const body = counted === undefined ? {} : { search: counted.search, observedAt: toTime(counted.seenMs) };
   return { status: 200, headers: {}, body };

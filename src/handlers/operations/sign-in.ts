@@ -1,10 +1,10 @@
 import { rights } from '../../auth/claims.ts';
 import { problem } from '../../routes/answer.ts';
-import type { AllHandlers } from '../../routes/generated/handlers.ts';
+import type { Handlers } from '../../routes/generated/handlers.ts';
 import { type Context, seesAllOrgs } from '../context.ts';
 
 /** `GET /v1/me` */
-export const getMe: AllHandlers<Context>['getMe'] = ({ principal }, context) => {
+export const getMe: Handlers<Context>['getMe'] = ({ principal }, context) => {
   const { subject, name, org, orgFault, scopes } = principal;
   return {
     status: 200,
@@ -21,7 +21,7 @@ export const getMe: AllHandlers<Context>['getMe'] = ({ principal }, context) => 
 };
 
 /** `GET /v1/sign-in` */
-export const getSignIn: AllHandlers<Context>['getSignIn'] = (_request, { signIn }) =>
+export const getSignIn: Handlers<Context>['getSignIn'] = (_request, { signIn }) =>
   signIn === undefined
     ? problem('not-found', {
         detail: 'This server does not say how to sign in. Ask its operator for a token.',

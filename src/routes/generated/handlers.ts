@@ -1574,11 +1574,6 @@ export interface Answers {
 export type OperationId = keyof Requests;
 
 /** One function for each operation. The application passes `Context` to all of them. */
-export type AllHandlers<Context> = {
+export type Handlers<Context> = {
   readonly [Id in OperationId]: (request: Requests[Id], context: Context) => Answers[Id] | Promise<Answers[Id]>;
 };
-
-type OptionalId = never;
-
-/** The handlers with some operations optional, so that programs still compile when the contract gains one. */
-export type Handlers<Context> = Omit<AllHandlers<Context>, OptionalId> & Partial<Pick<AllHandlers<Context>, OptionalId>>;

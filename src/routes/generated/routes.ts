@@ -2,18 +2,18 @@
 import { Elysia } from 'elysia';
 import { bindHandlers, type ProtocolOptions, protocol } from '../protocol.ts';
 import { answers } from './answers.ts';
-import type { AllHandlers } from './handlers.ts';
+import type { Handlers } from './handlers.ts';
 import * as inputs from './inputs.ts';
 
 /** Returns an Elysia plugin with a route for each operation. Handlers also get `context`. */
 export function createRoutes<Context>(
-  handlers: Partial<AllHandlers<Context>>,
+  handlers: Partial<Handlers<Context>>,
   context: Context,
   options: ProtocolOptions,
 ) {
   // The protocol layer answers for a missing handler.
-  const answer = bindHandlers(handlers as AllHandlers<Context>, context);
-  const routes0 = new Elysia({ strictPath: true })
+  const answer = bindHandlers(handlers as Handlers<Context>, context);
+  return new Elysia({ strictPath: true })
     .use(protocol(options))
     .get('/v1/plans', answer('listPlans'), {
       operation: { id: 'listPlans', path: '/v1/plans', answers: answers.listPlans, publicExcept: ['custom', 'customSort', 'customWords'] },
@@ -801,5 +801,4 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/metrics', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     });
-  return routes0;
 }
