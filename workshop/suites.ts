@@ -70,7 +70,7 @@ export const suites: readonly Suite[] = [
   command('types', 30, ['npm', 'run', '--silent', 'types']),
   command('arrows', 30, ['npm', 'run', '--silent', 'arrows']),
   command('generated', 30, ['bun', 'workshop/check-generated.ts']),
-  tests('contract', 60, ['test/contract'], { ciTools: [oasdiff] }),
+  tests('contract', 60, ['test/contract'], { programs: ['git'], ciTools: [oasdiff] }),
   tests(
     'unit',
     300,
@@ -81,7 +81,7 @@ export const suites: readonly Suite[] = [
     },
   ),
   tests('patterns', 90, ['test/patterns']),
-  tests('published', 1_200, ['test/published'], { programs: ['chromium'] }),
+  tests('published', 1_200, ['test/published'], { programs: ['chromium', 'git'] }),
   tests('model', 240, ['workshop/model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
   onEngines('store', 240, { hasOwnRedisOnly: true, isRepeated: true, programs: ['busybox', 'openssl'] }),
@@ -113,17 +113,10 @@ export const suites: readonly Suite[] = [
   onEngines('same-answers', 60, { lock: 'store', programs: ['chromium'] }),
   onEngines('clients', 180, {
     lock: 'store',
-    programs: ['chromium', 'jq', 'python3'],
+    programs: ['chromium', 'git', 'jq', 'python3'],
     longTools: [newman, searchClients, catalogExample],
   }),
-  {
-    ...onEngines('released-clients', 240, {
-      lock: 'store',
-      tools: [python, openapiGenerator],
-      long: true,
-    }),
-    runs: { tests: ['contracts/released'] },
-  },
+  onEngines('generated-clients', 240, { lock: 'store', tools: [python, openapiGenerator], long: true }),
   onEngines('sign-in', 240, { programs: ['chromium', 'java'], tools: [keycloak] }),
   onEngines('pacts', 60, { lock: 'store' }),
   onEngines('load', 60, { lock: 'store' }),
@@ -143,8 +136,12 @@ export const suites: readonly Suite[] = [
   // As `cache`.
   onEngines('bulk-load', 240, { hasOwnRedisOnly: true, long: true }),
   onEngines('fairness', 600, { lock: 'machine', long: true }),
-  // It starts its own instance with `./dev up`, as a reader does.
-  tests('tutorial', 90, ['test/tutorial'], { tools: [engines], programs: ['curl', 'jq'], lock: 'engines' }),
+  // It starts its own instance with `./dev up`, as a reader does, and another for the last release's pages that differ.
+  tests('tutorial', 150, ['test/tutorial'], {
+    tools: [engines],
+    programs: ['curl', 'git', 'jq'],
+    lock: 'engines',
+  }),
   // It starts its own instance, whose roles reach the engines through proxies that can be cut.
   command('chaos', 300, ['bun', 'workshop/main.ts', 'chaos', '--minutes', '3', '--empty-redis'], {
     tools: [engines],

@@ -31,7 +31,7 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-          # The upgrade tests run released commits.
+          # Tests read the last release's code and manual from the history, and are skipped without it.
           fetch-depth: 0
       # For the newer engines and the chart's tools.
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0

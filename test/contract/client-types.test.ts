@@ -48,7 +48,7 @@ export const copay: number | undefined = innerHits?.benefit.hits[0].source?.copa
 for await (const hit of planbase.hits({})) hit.source?.deductible?.toFixed();`),
   ],
   'hit-of-wrong-type': [searched('export const copay: string | undefined = source.copay;'), "'number"],
-  'released-casts-and-callbacks': [
+  'casts-and-callbacks': [
     searched(`export const casts = [source as Plan, source as Record<string, string>, source[String(1)] as number];
 declare const untyped: Schemas['SearchResult'];
 result = untyped;

@@ -7,12 +7,9 @@ export const isInClone = (commit: string) => Bun.spawnSync(['git', 'cat-file', '
 /** Writes what the processes of a commit need to a folder, with today's packages. */
 export async function unpackService(commit: string, folder: string): Promise<void> {
   const service = ['src', 'package.json', 'openapi.yaml', 'tsconfig.json', 'bunfig.toml'];
-  // The API imports these, or compares them with the sources of its built page. Early releases lack some of them.
-  const laterFolders = ['insurance', 'web', 'packages', 'examples', 'test/fixtures'].filter((path) =>
-    isInClone(`${commit}:${path}`),
-  );
-  const files = [...service, ...laterFolders];
-  const archive = Bun.spawn(['git', 'archive', commit, ...files], { stdout: 'pipe' });
+  // The API imports these, or compares them with the sources of its built page.
+  const imported = ['insurance', 'web', 'packages', 'examples', 'test/fixtures'];
+  const archive = Bun.spawn(['git', 'archive', commit, ...service, ...imported], { stdout: 'pipe' });
   await Bun.spawn(['tar', '-x', '-C', folder], { stdin: archive.stdout }).exited;
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
 }

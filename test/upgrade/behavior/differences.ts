@@ -44,9 +44,9 @@ function toComparable(exchanges: readonly Exchange[]): Exchange[] {
 function compare(before: unknown, after: unknown, at: string): Pick<Difference, 'at' | 'before' | 'after'>[] {
   const areAlike = before instanceof Object && before.constructor === after?.constructor;
   if (!areAlike) return before === after ? [] : [{ at, before, after }];
-  return Object.keys({ ...before, ...after }).flatMap((name) =>
-    compare(before[name], after[name], `${at}/${name}`),
-  );
+  // A new property or header breaks no program, but a further item of a list is another result.
+  const names = Object.keys(Array.isArray(before) ? { ...before, ...after } : before);
+  return names.flatMap((name) => compare(before[name], after[name], `${at}/${name}`));
 }
 
 export function listDifferences(older: readonly Exchange[], newer: readonly Exchange[]): Difference[] {
@@ -61,4 +61,11 @@ export function listDifferences(older: readonly Exchange[], newer: readonly Exch
         : compare(before.status, after?.status, '/status');
     return found.map((each) => ({ request: before.request, sent: JSON.stringify(before.sent), ...each }));
   });
+}
+
+/** Whether each regular expression of an exception matches that property of a difference. Values match as JSON. */
+export function explains(exception: Readonly<Record<string, string>>, difference: Difference): boolean {
+  const { before, after } = difference;
+  const texts = { ...difference, before: JSON.stringify(before), after: JSON.stringify(after) };
+  return Object.entries(exception).every(([name, pattern]) => new RegExp(pattern).test(`${texts[name]}`));
 }

@@ -3,8 +3,8 @@ import type { Random } from '../../../workshop/chaos/random.ts';
 import type { Client } from './client.ts';
 import { importPlans, makePlan, planIds } from './writes.ts';
 
-/** Each shows a correction since 1.5.0, with every seed. */
-export const correctedPlanSearches = {
+/** Searches whose answers depend on how values and words are read. They are sent with every seed. */
+const delicateSearches = {
   timestamp: { query: { range: { 'custom.signed': { gte: '2026-03-01' } } } },
   digits: { query: { match: { 'custom.zip': 'austin 78701' } } },
   quotedNumber: { query: { term: { 'custom.fee': '4.0' } } },
@@ -15,7 +15,7 @@ export const correctedPlanSearches = {
 };
 
 const planSearches = [
-  ...Object.values(correctedPlanSearches),
+  ...Object.values(delicateSearches),
   { query: { range: { 'planCostShares.deductible': { gt: 10 } } }, sort: { 'custom.name': 'desc' } },
   { query: { match: { 'custom.town': { query: 'austin', fuzziness: 1 } } }, _source: ['custom.*'] },
   { query: { match: { 'custom.zip': '78701' } }, aggs: { names: { terms: { field: 'custom.name' } } } },

@@ -109,15 +109,15 @@ export const largestSearches = [
   ]),
 ];
 
-/** Searches that releases before 1.5.0 answered wrongly. */
-export const correctedSearches = [
+/** Searches that are easy to get wrong: the scores of joins, and conditions on fields that children lack. */
+export const delicateSearches = [
   { query: { bool: { must: [withBenefits({ score_mode: 'sum' })], boost: 3 } } },
   { query: withBenefits({ score_mode: 'sum', inner_hits: {} }) },
   { query: { term: { planType: 'HMO' } } },
   { query: { bool: { must_not: [{ term: { state: 'TX' } }] } } },
 ];
 
-/** Lists a plan of which one service and three benefits match. Releases before 1.7.1 highlighted all four. */
+/** Lists a plan of which one service and three benefits match. That is more than a listed plan has highlights. */
 export async function listManyHighlights(client: Client): Promise<void> {
   const benefits = many(3, (at) => ({
     _org: org,

@@ -3,12 +3,13 @@ import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from '../../local/run-command.ts';
-import { makeFolder } from '../../test/support/at-end.ts';
-import { releases } from '../../test/upgrade/releases.ts';
+import { listExceptions, matchExceptions } from '../contract/exceptions.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { releases } from '../upgrade/releases.ts';
 
 const tools = process.env['OPENAPI_GENERATOR'];
 if (tools === undefined)
-  throw new Error('These tests need OpenAPI Generator: run them by ./dev test released-clients.');
+  throw new Error('These tests need OpenAPI Generator: run them by ./dev test generated-clients.');
 
 const jar = readdirSync(join(tools, 'jars')).find((name) => name.startsWith('openapi-generator-cli'));
 
@@ -38,12 +39,16 @@ async function listDeclarations(contract: string, language: keyof typeof languag
   );
 }
 
-test.each(['go', 'java'] as const)(
-  'a regenerated client in %s declares all that the last release’s did',
-  async (language) => {
+test('regenerated clients in Go and Java declare all that the last release’s did, apart from the exceptions', async () => {
+  const gone: string[] = [];
+  for (const language of ['go', 'java'] as const) {
     const released = await listDeclarations(`contracts/released/${releases.at(-1).commit}.yaml`, language);
     expect([...released].join()).toContain('ExistsClauseField');
-    expect([...released.difference(await listDeclarations('openapi.yaml', language))]).toEqual([]);
-  },
-  300_000,
-);
+    gone.push(...released.difference(await listDeclarations('openapi.yaml', language)));
+  }
+  const explains = (pattern: string, declaration: string) => new RegExp(pattern).test(declaration);
+  expect(matchExceptions(gone, listExceptions('declarations'), explains)).toEqual({
+    unexplained: [],
+    stale: [],
+  });
+});

@@ -2,14 +2,14 @@ import { expect, test } from 'bun:test';
 import { readdirSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { runCommand } from '../../local/run-command.ts';
-import { atEnd, makeFolder } from '../../test/support/at-end.ts';
-import { everyKind } from '../../test/support/custom.ts';
-import { api, call, instance, token } from '../../test/support/planbase.ts';
-import { planNumber, unique } from '../../test/support/plans.ts';
+import { atEnd, makeFolder } from '../support/at-end.ts';
+import { everyKind } from '../support/custom.ts';
+import { api, call, instance, token } from '../support/planbase.ts';
+import { planNumber, unique } from '../support/plans.ts';
 
 const tools = process.env['OPENAPI_GENERATOR'];
 if (tools === undefined)
-  throw new Error('These tests need OpenAPI Generator: run them by ./dev test released-clients.');
+  throw new Error('These tests need OpenAPI Generator: run them by ./dev test generated-clients.');
 
 // Inside the project, so that the compiler of TypeScript finds its packages.
 const top = makeFolder(join(instance.root, '.planbase'));
@@ -17,7 +17,7 @@ const top = makeFolder(join(instance.root, '.planbase'));
 const jars = readdirSync(join(tools, 'jars')).map((name) => join(tools, 'jars', name));
 const generator = jars.find((jar) => jar.includes('openapi-generator-cli')) ?? '';
 const libraries = jars.filter((jar) => jar !== generator).join(delimiter);
-const program = resolve('contracts/released/UseClient.java');
+const program = resolve('test/generated-clients/UseClient.java');
 const javac = ['java', '-m', 'jdk.compiler/com.sun.tools.javac.Main', '-nowarn', '-cp', libraries];
 const tsc = ['node', resolve('node_modules/@typescript/native/bin/tsc'), '--noEmit', '--strict'];
 const goSettings = { GOPATH: join(tools, 'go'), GOFLAGS: '-modcacherw' };
@@ -51,8 +51,11 @@ test('the client in Java calls every operation', async () => {
 });
 
 test.each([
-  ['java', ['java', '-cp', `${libraries}${delimiter}classes`, resolve('contracts/released/UseCustom.java')]],
-  ['go', ['go', 'run', resolve('contracts/released/use_custom.go')]],
+  [
+    'java',
+    ['java', '-cp', `${libraries}${delimiter}classes`, resolve('test/generated-clients/UseCustom.java')],
+  ],
+  ['go', ['go', 'run', resolve('test/generated-clients/use_custom.go')]],
 ])('the client in %s reads and writes every kind of custom value', async (language, command) => {
   const plan = { ...planNumber(unique()), custom: everyKind };
   Object.assign(plan.linkedPlanServices[0], { custom: everyKind });

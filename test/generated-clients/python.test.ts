@@ -1,14 +1,14 @@
 import { expect, test } from 'bun:test';
 import { basename, join } from 'node:path';
 import { runCommand } from '../../local/run-command.ts';
-import { makeFolder } from '../../test/support/at-end.ts';
-import { api, token } from '../../test/support/planbase.ts';
-import { planNumber, unique } from '../../test/support/plans.ts';
-import { releases } from '../../test/upgrade/releases.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { api, token } from '../support/planbase.ts';
+import { planNumber, unique } from '../support/plans.ts';
+import { releases } from '../upgrade/releases.ts';
 
 const tools = process.env['PYTHON_TOOLS'];
 if (tools === undefined)
-  throw new Error('These tests need Python tools: run them by ./dev test released-clients.');
+  throw new Error('These tests need Python tools: run them by ./dev test generated-clients.');
 
 const top = makeFolder();
 
@@ -16,7 +16,7 @@ const released = [
   ['the last release', `contracts/released/${releases.at(-1).commit}.yaml`],
   ['this version', 'openapi.yaml'],
 ];
-const program = 'contracts/released/use_client.py';
+const program = 'test/generated-clients/use_client.py';
 
 test.each(released)(
   'a Python client that is generated from the contract of %s works',
@@ -33,7 +33,7 @@ test.each(released)(
     const files = ['--path', contract, '--output-path', join(folder, 'planbase_client')];
     const options = [
       '--config',
-      'contracts/released/python-client.yml',
+      'test/generated-clients/python-client.yml',
       '--meta',
       'none',
       '--fail-on-warning',

@@ -1,0 +1,52 @@
+# Everything in which this version breaks with the last release. The tests fail for a break that is not listed here, and
+# for an exception that is no longer needed. An addition, such as a new property in an answer, needs none. Recording a
+# release empties the list.
+#
+# An entry has one of these reasons:
+#
+#   step:          The bold opening words of the step in the changelog's "Unreleased" section.
+#   neverShown:    Why no program that follows the manual breaks: the manual never showed this as a way to do something.
+#
+# It also has one or more of these lists. A failing test prints what to put there.
+#
+#   names:         Commands, flags, settings, and metrics that are gone, such as `import --wait` or `API_PORT`.
+#   contract:      Breaking changes of openapi.yaml, as `METHOD PATH RULE`, where RULE is oasdiff's.
+#   declarations:  Regular expressions for what a generated client in Go or Java no longer declares.
+#   answers:       Differences between the answers to one request. Each property is a regular expression. `request` and
+#                  `at` are required, and `sent`, `before`, and `after` narrow the exception.
+#   examples:      The edit with which a user follows the step, in a page of the last release's manual. It replaces every
+#                  occurrence of a text in the code or in the shown output, where `…` stands for any text. The edited
+#                  example must work, and the original must not.
+#
+# For example:
+#
+#   - step: The flag `--wait` is now `--until-searchable`.
+#     names:
+#       - import --wait
+#     examples:
+#       - page: docs/store/search.md
+#         replace: --replace --wait
+#         with: --replace --until-searchable
+#
+#   - step: A search for an unknown field gets 422.
+#     answers:
+#       - request: ^POST /v1/search$
+#         sent: '"planNam"'
+#         at: ^/status$
+#         after: ^422$
+
+- step: Metrics have only their present names.
+  names:
+    - planbase_consumer_batch_messages
+    - planbase_consumer_inbox_messages
+    - planbase_consumer_messages_total
+    - planbase_consumer_refused_total
+    - planbase_consumer_show_duration_seconds
+    - planbase_filled_total
+    - planbase_http_breaches_total
+    - planbase_http_requests_in_hand
+
+- neverShown: The manual said that the setting has no effect, and that the metric is always 0.
+  names:
+    - BURST_BYTES_PER_S
+    - planbase_dead_letters_redriving
