@@ -24,8 +24,6 @@ export class Declarer {
    */
   readonly #withdrawn = new Map<string, string>();
   readonly #pending: Declaration[] = [];
-  #isSupported = true;
-  #takesSources = true;
   /** The `Change-Token` of the last declaration. */
   token: string | undefined;
 
@@ -67,7 +65,6 @@ export class Declarer {
 
   /** Returns false if the import goes on without this declaration. */
   async #send({ market, body }: Declaration): Promise<boolean> {
-    if (!this.#isSupported || (body.sources !== undefined && !this.#takesSources)) return false;
     try {
       this.token = await declare(toSend(this.#api, this.#signal), { market, body });
       return true;
@@ -84,21 +81,13 @@ export class Declarer {
     // market cannot change its plans either, and gets an error for each plan.
     if (body.sources?.length === 0 && [400, 401, 403].includes(status)) return;
     if (body.sources !== undefined && [413, 422].includes(status)) {
-      this.#takesSources = status === 413;
       this.#bar.say(
-        this.#takesSources
-          ? `Quotes for ${market.state} ${market.planYear} will not say where the plans come from: ${message}`
-          : 'This version of the API does not store where plans come from, so its quotes show neither their date nor the landscape check.',
+        `Quotes for ${market.state} ${market.planYear} will not say where the plans come from: ${message}`,
       );
       return;
     }
-    // A 404 means that the API is too old for declarations. But if it has accepted one before, the 404 is a proxy's.
-    if (status !== 404 || this.token !== undefined) {
-      throw new ExplainedError(
-        `The market ${market.state} ${market.planYear} could not be declared: ${message}`,
-      );
-    }
-    this.#isSupported = false;
-    this.#bar.say('This version of the API has no market declarations, so only the plans are imported.');
+    throw new ExplainedError(
+      `The market ${market.state} ${market.planYear} could not be declared: ${message}`,
+    );
   }
 }

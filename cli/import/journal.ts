@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Instance, makeFolder } from '../../local/instance.ts';
+import { version } from '../../package.json' with { type: 'json' };
 import type { Api } from './api.ts';
 import { isCurrentOrAncestor, type SavedWrite } from './saved-write.ts';
 import { type Answer, readRevision, type Target } from './sender.ts';
@@ -18,8 +19,16 @@ export interface Position {
   readonly outcomes: Readonly<Record<string, number>>;
   /** The newest revision among the completed lines, which shows whether the store still has them. */
   readonly newest?: SavedWrite | undefined;
-  /** The ID under which the history groups the import's writes for an undo. Versions up to 1.0.0 did not save it. */
+  /** The ID under which the history groups the import's writes for an undo. */
   readonly changeSet?: string;
+}
+
+interface Saved {
+  /** The version of Planbase that saved the position. A file without it counts as that of another version. */
+  readonly version?: string;
+  /** A JSON array that identifies the files and the target, followed by the conversion if the files are tables. */
+  readonly identity: string;
+  readonly position: Position;
 }
 
 export const beginning: Position = { offset: 0, lines: 0, failedBytes: 0, outcomes: {} };
@@ -36,22 +45,24 @@ export function openJournal(
   conversion: string | undefined,
 ) {
   const [real = '', ...others] = paths.map((path) => realpathSync(path));
-  const identity = JSON.stringify([
-    ...identify(real),
-    target.url,
-    target.existing,
-    ...others.flatMap(identify),
-    ...(conversion === undefined ? [] : [conversion]),
-  ]);
+  const files = [...identify(real), target.url, target.existing, ...others.flatMap(identify)];
+  const identity = JSON.stringify(conversion === undefined ? files : [...files, conversion]);
   const folder = join(instance.top, 'imports');
   const name = createHash('sha256').update(real).digest('hex').slice(0, 32);
   const file = join(folder, `${name}.json`);
+  const saved = read(file);
+  // The position in a table counts plans, which another version may convert differently, or in another order. The
+  // position in a JSON file counts bytes, so it holds for every version.
+  const isFromOtherVersion =
+    conversion !== undefined && saved?.version !== version && hasFiles(saved?.identity, files);
   return {
-    position: read(file, identity),
+    position: saved && (isFromOtherVersion || saved.identity === identity) ? saved.position : beginning,
+    /** If so, the import must start again, but its writes so far belong to the position's change set. */
+    isFromOtherVersion,
     save(position: Position): void {
       makeFolder(folder);
       // Replace the file atomically, in case the process is killed.
-      writeFileSync(`${file}.part`, JSON.stringify({ identity, position }));
+      writeFileSync(`${file}.part`, JSON.stringify({ version, identity, position }));
       renameSync(`${file}.part`, file);
     },
     /** Deletes the saved position. */
@@ -66,10 +77,7 @@ export function findNewest({ newest }: Position, answer: Answer): Position['newe
   return objectId !== undefined && revision > (newest?.revision ?? 0) ? { objectId, revision } : newest;
 }
 
-/**
- * Returns `position` if the store still has the writes up to it, and otherwise the beginning. Versions up to 1.0.0
- * saved no `newest`, and could save a position beyond lines that were never stored. Their imports always start over.
- */
+/** Returns `position` if the store still has the writes up to it, and otherwise the beginning. */
 export async function confirmPosition(position: Position, api: Api, signal: AbortSignal): Promise<Position> {
   const { newest, outcomes } = position;
   // A deletion's result has no revision, so the deletion may be newer than `newest`, and cannot be confirmed.
@@ -82,12 +90,15 @@ function identify(path: string): readonly unknown[] {
   return [path, dev, ino, size, mtimeMs];
 }
 
-function read(file: string, identity: string): Position {
+/** Whether an identity is that of these files and their target, with any conversion. */
+const hasFiles = (identity: string | undefined, files: readonly unknown[]): boolean =>
+  identity?.startsWith(`${JSON.stringify(files).slice(0, -1)},`) === true;
+
+function read(file: string): Saved | undefined {
   try {
     // The cast is safe, because only `save` writes this file.
-    const found = JSON.parse(readFileSync(file, 'utf8')) as { identity: string; position: Position };
-    return found.identity === identity ? found.position : beginning;
+    return JSON.parse(readFileSync(file, 'utf8')) as Saved;
   } catch {
-    return beginning;
+    return undefined;
   }
 }

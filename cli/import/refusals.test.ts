@@ -1,7 +1,6 @@
-/** An import skips the steps that its token or an older API does not allow, but never skips one after an error. */
+/** An import skips the steps that its token does not allow, but never skips one after an error. */
 
 import { afterAll, expect, test } from 'bun:test';
-import { toWithdrawal } from '../../insurance/plan-files/declarations.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 
@@ -29,10 +28,8 @@ test('a server error fails the comparison with the stored market instead of skip
   await expect(stored.readDeclaration(market)).rejects.toThrow('responded 500');
 });
 
-test('once a declaration was withdrawn, a 404 is an error, not a sign of an API without declarations', async () => {
+test('a declaration that gets 404 fails the import', async () => {
   const declarer = new Declarer(api, signal, { say() {} });
-  status = 200;
-  await declarer.withdraw(toWithdrawal(market));
   status = 404;
   declarer.add({ market, body: { benchmarkPlans: [] } });
   await expect(declarer.declareAll([])).rejects.toThrow('could not be declared');

@@ -389,10 +389,7 @@ test('a market stays unchecked against the landscape file if the API refuses one
   expect(await org.source()).toEqual({ publisher: 'CMS', landscape: 'unchecked' });
 });
 
-test.each([
-  [422, 'does not store where plans come from'],
-  [413, 'will not say where the plans come from'],
-])('an API that refuses sources with %d still gets the market', async (status, text) => {
+test.each([413, 422])('an API that refuses sources with %d still gets the market', async (status) => {
   const org = await openOrg();
   using proxy = Bun.serve({
     hostname: '127.0.0.1',
@@ -404,7 +401,7 @@ test.each([
   });
   expect(await org.import(checked, [], proxy.url.origin)).toMatchObject({
     code: 0,
-    errors: expect.stringContaining(text),
+    errors: expect.stringContaining('will not say where the plans come from'),
   });
   expect(await org.benchmark()).toBe(430);
 });
