@@ -9,12 +9,12 @@ import { ExplainedError } from '../src/lib/explained-error.ts';
 
 const timeoutMs = 10_000;
 
-/** Bun's `fetch` takes `localhost:17480`, so scripts may rely on that. */
+/** Bun's `fetch` takes `localhost:17480`, so the URL of the API may lack its scheme. */
 export const withScheme = (url: string): string => url.replace(/^(?=[\w.-]+:\d)/, 'http://');
 
 /**
  * Throws an ExplainedError if the URL of the API is why a request was refused. A command would otherwise blame the
- * token, or take a 404 for a missing plan or an older API.
+ * token, or take a 404 for a missing plan.
  *
  * @param response from the client, or from `fetch`
  */

@@ -1,8 +1,6 @@
 /** What a token says of who is signed in. Not every issuer's tokens say it. */
 export interface Claims {
-  readonly sub?: string;
   readonly org?: string;
-  readonly scope?: unknown;
 }
 
 /** Reads the claims of a token, which the API verifies; none if it has another form. */

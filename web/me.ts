@@ -1,5 +1,4 @@
 import { ExplainedError } from '../src/lib/explained-error.ts';
-import { readClaims } from './claims.ts';
 
 /** The response of `GET /v1/me`, or as much of it as is known. */
 export interface Me {
@@ -9,12 +8,6 @@ export interface Me {
   readonly whyNoOrg?: string;
   readonly hasAllOrgs?: boolean;
   readonly scopes?: readonly string[] | undefined;
-}
-
-/** Only for a server without `/v1/me`. */
-export function fromClaims(token: string): Me {
-  const { sub, org, scope } = readClaims(token);
-  return { subject: sub, org, scopes: typeof scope === 'string' ? scope.split(' ') : undefined };
 }
 
 /**

@@ -35,7 +35,7 @@ async function loadAccount() {
 /** What the API said about the user when the page opened. */
 export const readMe = (): Me => account?.me ?? {};
 
-/** Whether the user may have a scope: an older server does not say. */
+/** Whether the user may have a scope. It is unknown while the API has not said who is signed in. */
 export const mayHave = (name: string): boolean =>
   readToken() !== null && (readMe().scopes?.includes(name) ?? true);
 

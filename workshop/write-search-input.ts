@@ -30,8 +30,8 @@ function nameType({ type, isObject }: ResolvedPath): string {
 
 /** Adds each path that the contract lacks to the schemas that list all paths of its type. */
 function addFixedPaths(): void {
-  const released = new Set(['_id', ...schemas.AnyField.enum]);
-  for (const [name, path] of [...fixedPaths].filter(([each]) => !released.has(each))) {
+  const listed = new Set(['_id', ...schemas.AnyField.enum]);
+  for (const [name, path] of [...fixedPaths].filter(([each]) => !listed.has(each))) {
     const type = nameType(path);
     for (const schemaName of Object.keys(schemas)) {
       const { 'x-index-names': names, 'x-index-properties': byType } = schemas[schemaName];

@@ -65,9 +65,6 @@ export class ApiTarget implements DrugTarget {
 
   async #put(what: string, path: string, value: unknown): Promise<void> {
     const response = await send(this.#api, 'PUT', path, value, this.#signal);
-    if (response.ok) return;
-    const reason =
-      response.status === 404 ? 'This version of the API has no drug lists.' : await readReason(response);
-    throw new ExplainedError(`${what} could not be stored: ${reason}`);
+    if (!response.ok) throw new ExplainedError(`${what} could not be stored: ${await readReason(response)}`);
   }
 }

@@ -10,7 +10,7 @@ test('the example plans pass the checks of their year', () => {
   expect(plans.flatMap((variants) => checkPlan(variants))).toEqual([]);
 });
 
-test('a catastrophic plan that an earlier release wrote is still an unchanged example', () => {
+test('a catastrophic plan that is stored with the limit of 2026 is still an unchanged example', () => {
   const example = makeExampleMarket('example.com').findLast(
     ({ metalLevel }) => metalLevel === 'Catastrophic',
   );

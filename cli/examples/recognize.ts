@@ -1,4 +1,4 @@
-/** Recognizes stored example plans, whichever release wrote them. */
+/** Recognizes stored example plans, in every form that a store may have them. */
 import { isDeepStrictEqual } from 'node:util';
 import { areSameRates } from '../../insurance/rules/document/stated-rates.ts';
 import type { Plan } from '../../src/plan/types.ts';
@@ -7,14 +7,14 @@ export const fictional = { fictional: 'Yes' };
 
 /** Whether nobody has changed a stored example. */
 export function isUnchanged(stored: Plan, example: Plan): boolean {
-  // b7f022f6 had none of these.
+  // A stored example may lack all of these.
   const { premiums, birthCost, diabetesCost, ...oldest } = example;
-  // The plans of examples/plans.csv are marked after they are written, and before c89f9deb they never were.
+  // The plans of examples/plans.csv are marked after they are written, so a stored one may lack its mark.
   const forms = [example, oldest, ...listWithOldLimit(example)].flatMap((form): Plan[] => [
     form,
     { ...form, attributes: { ...form.attributes, ...fictional } },
   ]);
-  // b2d8ee44 stored rates in another order.
+  // Stored rates may be in another order.
   return forms.some(
     (form) =>
       areSameRates(form.premiums, stored.premiums) &&
@@ -22,7 +22,7 @@ export function isUnchanged(stored: Plan, example: Plan): boolean {
   );
 }
 
-/** Through 64e42169, the catastrophic plan had the limit of 2026 in every year. */
+/** A stored catastrophic example may have the limit of 2026, whatever its year. */
 function listWithOldLimit(example: Plan): Plan[] {
   if (example.metalLevel !== 'Catastrophic') return [];
   const [own, family] = [10_600, 21_200];

@@ -73,7 +73,7 @@ async function* inTwoParts(first: string, rest: Promise<string>) {
 
 const sixLines = Array(6).fill('.'.repeat(15_000));
 
-test('after a request stalls on its way to an older API, the rest is sent in small ones', async () => {
+test('after a request stalls behind a proxy, the rest is sent in small ones', async () => {
   const stall = () => inTwoParts('\n', new Promise(ignore));
   await using api = serveImports((results, body) => new Response(body.length > 32_000 ? stall() : results));
   const said = [];

@@ -16,8 +16,6 @@ import { takeTurn } from './turn.mjs';
 /** @typedef {import('./package-sets.mjs').PackageSet} PackageSet */
 
 const stamp = '.planbase-lock';
-/** Version 1.0 had a stamp for each set. */
-const stamps = [stamp, `${stamp}-clients`, `${stamp}-service`];
 const titles = { clients: 'packages', service: "the service's packages", tools: 'the development tools' };
 /** A package that each set adds. */
 const signs = { clients: 'jose', service: 'elysia', tools: '@biomejs' };
@@ -30,8 +28,7 @@ const has = (root, name) => fs.existsSync(join(root, 'node_modules', name));
 const readManifest = (folder) => JSON.parse(fs.readFileSync(join(folder, 'package.json'), 'utf8'));
 
 /** @param {string} root */
-export const isInstalledByHand = (root) =>
-  has(root, signs.clients) && !stamps.some((name) => has(root, name));
+export const isInstalledByHand = (root) => has(root, signs.clients) && !has(root, stamp);
 
 /** @param {string} root */
 export const isForProduction = (root) => isInstalledByHand(root) && !has(root, signs.tools);

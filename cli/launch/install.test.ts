@@ -112,14 +112,6 @@ test('the packages of bun install stay as they are, even if outdated, and need n
   expect([readOrigins(), countRuns()]).toEqual(['first,first,first', 1]);
 });
 
-test('up reuses the packages that 1.0.0 installed for a quote', async () => {
-  const { at, run, readOrigins } = makeCheckout();
-  await run('./dev quote');
-  fs.renameSync(at('node_modules/.planbase-lock'), at('node_modules/.planbase-lock-clients'));
-  await run('./dev up');
-  expect(readOrigins()).toBe('first,first,none');
-});
-
 test('an installation for production stays as it is, also for ./dev through a link', async () => {
   const { at, run, countRuns } = makeCheckout();
   await run('npm ci');

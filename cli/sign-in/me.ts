@@ -1,4 +1,4 @@
-/** Who a command acts as. Only the API interprets tokens; claims are read if it is too old for `GET /v1/me`. */
+/** Who a command acts as. Only the API interprets tokens; claims are read if `GET /v1/me` cannot tell. */
 
 import type { Environment } from '../../local/instance.ts';
 import { readClaim, readOrg, requireOrg } from '../../local/token.ts';
@@ -16,7 +16,7 @@ export const withToken = (url: string, token: string): Api => ({
   renewable: false,
 });
 
-/** Returns undefined if the API, or a gateway before it, lacks the route. */
+/** Returns undefined if a gateway before the API lacks the route, or forbids it. */
 export async function readMe(api: Api, signal = new AbortController().signal): Promise<Me | undefined> {
   const response = await get(api, '/v1/me', signal, [403, 404, 405]);
   const me: Me = Object(await response.json().catch(() => undefined));

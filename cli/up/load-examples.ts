@@ -21,7 +21,7 @@ export async function loadExamples({ instance, env, token, print, signal }: Opti
   const target = { instance, apiUrl, token, org: await findOrg(api, signal), print };
   const names = new Names(env['NAME_PREFIX'] || undefined);
   if (await hasOwnPlans({ redisUrl, names }, target)) {
-    // Earlier releases left their examples unmarked.
+    // Stored examples may lack the mark that keeps them from passing for real plans.
     await markExamples(target);
     return false;
   }

@@ -12,7 +12,6 @@ export const getMarket: Handlers<DataContext>['getMarket'] = async (
 ) => {
   const org = chooseOrg(context, principal, query.org);
   const { optionalPlans, ...parts } = await readDeclaration(context.store, { ...params, org });
-  // Clients generated from an earlier contract may reject a property that they do not know.
   const body = { ...parts, ...(query.hasOptionalPlans && optionalPlans && { optionalPlans }) };
   if (Object.keys(body).length === 0)
     return problem('not-found', { detail: 'Nothing is declared for this state and plan year.' });

@@ -34,7 +34,7 @@ test('a ZIP code in several counties gets a question, which a county answers', a
 test.each([
   [{ OK: ['40139', '48421'] }],
   [{ TX: ['40139', '48421'] }],
-  // As c89f9deb declared it.
+  // Stored declarations may list only the counties of their own state.
   [{ OK: ['40139'], TX: ['48421'] }],
 ])('a ZIP code in two states gets a question with %j', async (census) => {
   expect(await find({ zipCode: '73949' }, census)).toMatchObject({

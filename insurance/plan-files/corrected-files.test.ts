@@ -173,7 +173,7 @@ test.each([
   ['bob', 'me', 'replace'],
   ['me', 'me', 'patch'],
 ])(
-  'after an earlier version imported as %s, an edit by %s (%s) outlasts all corrections',
+  'after an import without a reason by %s, an edit by %s (%s) outlasts all corrections',
   async (creator, actor, operation) => {
     const store = new MemoryStore();
     for (const { ehbShare: _, ...plan } of (await open([one, two])).contents.plans)
@@ -231,7 +231,7 @@ test('an edited plan is withdrawn only on request, and does not stop other corre
 test('while the history lags, a plan that may have edits stays', async () => {
   const store = await open([one, two]);
   // Without `marks` on revisions, only the history shows whether an import has kept an edit.
-  store.hasLinks = false;
+  store.writesLinks = false;
   await store.import(
     writeMarket([
       { ...one, rate: 410 },

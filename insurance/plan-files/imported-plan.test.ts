@@ -17,23 +17,20 @@ async function openEdited() {
 }
 
 test.each([
-  ['1.1.0', 'keeps its history'],
-  ['1.1.0', 'is erased'],
-  ['this version', 'is erased'],
-])(
-  'an unedited plan that %s imported twice, and that %s, takes further corrections',
-  async (version, fate) => {
-    const store = new MemoryStore();
-    store.hasLinks = version !== '1.1.0';
-    await correct(store, 400);
-    expect((await correct(store, 401)).kinds).toEqual(['changed']);
-    store.hasLinks = true;
-    for (const rate of [402, 403]) {
-      if (fate === 'is erased') store.erase();
-      expect((await correct(store, rate)).kinds).toEqual(['changed']);
-    }
-  },
-);
+  ['without links', 'keeps its history'],
+  ['without links', 'is erased'],
+  ['with links', 'is erased'],
+])('an unedited plan that has two imports %s, and that %s, takes further corrections', async (form, fate) => {
+  const store = new MemoryStore();
+  store.writesLinks = form === 'with links';
+  await correct(store, 400);
+  expect((await correct(store, 401)).kinds).toEqual(['changed']);
+  store.writesLinks = true;
+  for (const rate of [402, 403]) {
+    if (fate === 'is erased') store.erase();
+    expect((await correct(store, rate)).kinds).toEqual(['changed']);
+  }
+});
 
 test('a plan whose edit was erased is neither corrected nor withdrawn, until it is overwritten once', async () => {
   const store = await openEdited();

@@ -29,7 +29,7 @@ test('onAdvice is called once for each search that has advice, and the results s
 });
 
 test.each([
-  ['is refused, as by version 1.3.0', problem(422, 'invalid-body')],
+  ['is refused', problem(422, 'invalid-body')],
   ['gets no response', lost],
 ])('a loop that is left early closes its cursor, and ends normally if that %s', async (_, answer) => {
   const { planbase, requests } = open([page('next'), answer]);

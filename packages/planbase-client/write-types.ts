@@ -4,7 +4,7 @@ import { join } from 'node:path';
 // biome-ignore lint/suspicious/noTemplateCurlyInString: source code of a type
 const attribute = '`attributes.${string}`';
 
-/** Replacements for the client's types only. The server's stay wide, because released programs compile with them. */
+/** Replacements for the client's types only. The server's describe all that its validators let through. */
 const narrowings: readonly (readonly [RegExp, string])[] = [
   [/(?<=\[key: )string(?=\]: components\["schemas"\]\["(?:Match|Term|Wildcard|Fuzzy))/g, attribute],
   [/(?<= AttributeField: )string/g, attribute],

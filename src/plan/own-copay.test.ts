@@ -9,7 +9,7 @@ test.each([
   ['a stated copay', 'a:b:2026', 20, [{ covered: true }], false],
   ['a stated 0', 'own', 0, [], false],
   ['a stated 0 beside a benefit without a price', 'own', 0, [{ covered: true }], false],
-  ['services of the older form', 'own', 0, undefined, false],
+  ['linked services instead of benefits', 'own', 0, undefined, false],
 ])("decides whether a plan's copay is unknown, given %s", (_, objectId, copay, benefits, expected) => {
   expect(hasUnknownCopay({ objectId, planCostShares: { copay }, benefits })).toBe(expected);
 });

@@ -30,7 +30,7 @@ const accepts = ($ref: string, value: string) => ajv.validate({ $ref }, value);
 test('indexed text fields refuse lone surrogates, except exclusions and notes', () => {
   const fields = listFields('keyword', 'text');
   expect(fields.length).toBeGreaterThan(10);
-  // These properties were released before they were indexed, so `planDocuments` repairs their text instead.
+  // Stored plans may have such text in these properties, so `planDocuments` repairs their text instead.
   const repaired = ['exclusions', 'notes'].map(
     (name) => `contract#/components/schemas/Benefit/properties/${name}`,
   );

@@ -3,7 +3,7 @@ import { elasticBase, isElasticPath, readPath } from './elastic.ts';
 
 /**
  * Returns the `detail` of the 404 for a path that no route has. Never reword "There is no operation at this path":
- * released versions of `planbase-client` and of the command read it to tell this 404 from that of a missing plan.
+ * `planbase-client` and the command read it to tell this 404 from that of a missing plan.
  *
  * @param routes the paths that the server has, as Elysia writes them: `/v1/plans/:objectId`
  */

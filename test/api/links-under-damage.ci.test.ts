@@ -123,7 +123,7 @@ test('recover does not revive a plan on the evidence of an earlier loss once the
   expect((await get(toPlan(created))).status).toBe(404);
 });
 
-/** Leaves a revision as the history consumer of 1.1.0 stores it. */
+/** Leaves a revision without `base`, as a stored history may have it. */
 async function unlink(written) {
   const { _source } = await callHistory('GET', written);
   await callHistory('PUT', written, { ..._source, base: undefined });

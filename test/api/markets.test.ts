@@ -33,6 +33,6 @@ test("a declaration is read with the newer of its own Change-Token and the reque
     (await call('GET', path, { headers: { ...headers, 'change-token': token } })).headers.get('change-token');
   const newer = `${Number(declared) + 1}`;
   expect(await readWith(newer)).toBe(newer);
-  // Released versions ignore the header here, whatever its value.
+  // An older or malformed token is ignored.
   for (const other of ['9', '', 'no token', '1e99']) expect(await readWith(other)).toBe(declared);
 });

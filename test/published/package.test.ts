@@ -23,10 +23,10 @@ test("the README's examples run, and print what it says", async () => {
   expect(errors.output).toMatch(/^422.*\/people\/0\/age/s);
 });
 
-test("the README's examples, and the types that 06dd27fa exported, compile under strict", async () => {
-  const released = `import type { GroupQuote, GroupQuoteRequest, Markets, Problem, Quote, QuoteRequest } from 'planbase-quotes';
+test("the README's examples, and the exported types, compile under strict", async () => {
+  const types = `import type { GroupQuote, GroupQuoteRequest, Markets, Problem, Quote, QuoteRequest } from 'planbase-quotes';
     export type All = [GroupQuote, GroupQuoteRequest, Markets['date'], Problem['status'], Quote, QuoteRequest];`;
-  const files = [...examples, released].map((code, at) => [join(folder, `example-${at}.ts`), code]);
+  const files = [...examples, types].map((code, at) => [join(folder, `example-${at}.ts`), code]);
   for (const [path, code] of files) await Bun.write(path, code);
   const options = '--ignoreConfig --noEmit --strict --module nodenext --target es2022'.split(' ');
   const tsc = 'node_modules/@typescript/native/bin/tsc';

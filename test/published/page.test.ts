@@ -114,7 +114,7 @@ test('the page has requested only published files, and has sent no personal data
   expect(browser.problems).toEqual([]);
 });
 
-test('a link of a released version opens, and loses its query', async () => {
+test('a link with a query opens, and loses its query', async () => {
   await page.goto(`${host.url}index.html?county=48201&age=52#income=28123`);
   await expectShown(monthly(marked.netPremium));
   expect(new URL(page.url()).search).toBe('');

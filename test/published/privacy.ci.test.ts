@@ -192,10 +192,10 @@ test('a copy of the list is downloaded and loaded again, and another file is ref
   await openFinder(page, 'Pat Example');
 });
 
-test('the clients of a released version open on every site, until they are moved to one', async () => {
+test('the clients of a list of version 1 open on every site, until they are moved to one', async () => {
   const page = await open(`${siteB}#view=clients`);
-  const released = JSON.stringify([{ name: 'Lee Former', query: household, savedOn: '2026-12-26' }]);
-  await page.evaluate((list) => localStorage.setItem('planbase-clients', list), released);
+  const firstVersion = JSON.stringify([{ name: 'Lee Former', query: household, savedOn: '2026-12-26' }]);
+  await page.evaluate((list) => localStorage.setItem('planbase-clients', list), firstVersion);
   await page.reload();
   await link(page, 'Lee Former').click();
   await expectShown(page, '$28,123 a year');

@@ -65,7 +65,7 @@ describe.each(recordings)('the client list that %s saved opens whole', (_, name)
   });
 });
 
-test('the clients of 06dd27fa move whole, without the care that it saved by default', async () => {
+test('the clients of a list of version 1 move whole, without its default care', async () => {
   const page = await openSite('1-06dd27fa');
   const household = 'zipCode=77004&age=52&age=53&income=60000';
   const savedOn = '2025-11-26';

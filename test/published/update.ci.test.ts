@@ -248,7 +248,7 @@ test('the examples and own plans are never replaced', async () => {
   });
 });
 
-test('update infers the states and drug lists of a folder that release 06dd27fa published', async () => {
+test('update infers the states and drug lists of a folder that does not record them', async () => {
   const { site, serve, serveDrugs, drugOptions, update, readManifest } = await start('');
   writeFiles(site, readRecorded('folders', '1-06dd27fa').files);
   serve(2026, { TX: { 11111: 400 } });

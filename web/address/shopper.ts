@@ -176,7 +176,7 @@ function parseCare(text: string): ShopperPerson['care'] {
   });
 }
 
-/** Released links may have a county without an age. */
+/** A link may have a county without an age. */
 const defaultAge = 40;
 
 export function readAges(query: Query): number[] {

@@ -19,7 +19,7 @@ export function readGrant(): TabGrant | undefined {
   const token = sessionStorage.getItem('token');
   if (token === null) return undefined;
   const grant: TabGrant | null = JSON.parse(sessionStorage.getItem('grant') ?? 'null');
-  // An earlier version of the page has stored only a token.
+  // A token without its grant is used as it is, and cannot be refreshed.
   return grant?.token === token ? grant : { token };
 }
 

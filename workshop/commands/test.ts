@@ -50,8 +50,6 @@ export const test = defineCommand(
       'newer-engines': {
         text: `Also run the chosen ${repeatedNames.join(', ')} tests on each of those sets.`,
       },
-      browser: { text: 'Same as --ci.' },
-      everything: { text: 'Same as --all.' },
       elasticsearch: { value: 'URL', text: 'Use this Elasticsearch, which must have no indices.' },
     },
     exitCodes: '1 if anything failed.',
@@ -67,11 +65,10 @@ export const test = defineCommand(
     ],
   },
   async ({ values, operands, env }) => {
-    const isAll = values.all || values.everything;
     const selection: Selection = {
       operands,
       options: {
-        scope: isAll ? 'all' : values.ci || values.browser ? 'ci' : undefined,
+        scope: values.all ? 'all' : values.ci ? 'ci' : undefined,
         hasNewerEngines: values['newer-engines'] || undefined,
         without: values.without,
         seed: values.seed === undefined ? undefined : toSeed(values.seed),
@@ -83,7 +80,7 @@ export const test = defineCommand(
     };
     const startByMs = values.minutes === undefined ? Number.POSITIVE_INFINITY : toMs(values.minutes);
     const instance = openInstance('test', env);
-    const seed = selection.options.seed ?? (isAll ? randomInt(1e9) : usualSeed);
+    const seed = selection.options.seed ?? (values.all ? randomInt(1e9) : usualSeed);
     const record = values.resume
       ? findRunToResume(instance, selection)
       : beginRecord(instance, selection, seed);

@@ -43,7 +43,7 @@ export interface LocatedFinding extends Finding {
   readonly validFrom?: string | undefined;
 }
 
-/** A finding for whoever changes a plan. The API returns only a `Finding`, whose codes and properties are released. */
+/** A finding for whoever changes a plan. The API returns only a `Finding`, whose codes and properties are in the contract. */
 export interface EditFinding extends Omit<LocatedFinding, 'code'> {
   readonly code: FindingCode | 'large-change' | 'incomplete' | 'contradiction';
   /** Such as `validTo` or `attributes/actuarialValue`, in place of a `limit`, `service` or `ratingArea`. */

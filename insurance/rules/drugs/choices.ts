@@ -25,7 +25,7 @@ const round = (value: number) => Number(value.toPrecision(3));
 export function listChoices(item: DrugName): Choice[] {
   const current = item.products.filter(({ isRetired, isSuppressed }) => !isRetired && !isSuppressed);
   const read = [...groupBy(current, toMedicine).values()].flatMap((packages) => readChoice(item, packages));
-  // Names of earlier imports do not join packages, which must then still look different.
+  // Stored names may not join packages, which must then still look different.
   const alike = groupBy(read, ({ dose }) => dose);
   return read.map(({ dose, ...choice }) =>
     dose && alike.get(dose)?.length === 1

@@ -96,7 +96,8 @@ export async function readUndone<Change extends Listed>(
 
 /**
  * A change may have been undone by several change sets, all of which a redo must reverse. Given one of them, returns
- * the IDs of the others. There are several if undos ran at the same time, or if 1.3.0 or earlier resumed an undo.
+ * the IDs of the others. There are several if undos ran at the same time, and a stored history may also have
+ * a resumed undo in a change set of its own.
  *
  * @param write of the undo to reverse
  */

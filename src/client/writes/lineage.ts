@@ -71,7 +71,7 @@ export class Lineage {
 
 /** @param older the plan's revisions below the link, oldest first */
 function assumeBase(link: Link, older: readonly Link[], wasSkipped: WasSkipped): Link | undefined {
-  // Up to 1.1.0, revisions have neither `base` nor `copyOf`, so each is assumed to follow the one before it.
+  // A stored revision may have neither `base` nor `copyOf`. It is then assumed to follow the one before it.
   const isUnlinked = link.operation !== undefined && link.base === undefined;
   return older.findLast(({ revision }) => isUnlinked || !wasSkipped(revision, link.revision));
 }

@@ -3586,7 +3586,7 @@ export interface components {
         RevisionOrg: string;
         /**
          * Format: int64
-         * @description The stored revision that this one replaced, or 0. A creation may name a recent deletion. Only with `hasLinks=true`, and absent if version 1.1.0 or earlier recorded the revision.
+         * @description The stored revision that this one replaced, or 0. A creation may name a recent deletion. Only with `hasLinks=true`, and absent if the revision was recorded without it.
          */
         RevisionBase: number;
         /**

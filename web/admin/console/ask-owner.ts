@@ -1,4 +1,4 @@
-import { fromClaims } from '../../me.ts';
+import { readClaims } from '../../claims.ts';
 import { readMe, readToken } from '../../session.ts';
 
 let lastAnswer: string | undefined;
@@ -8,7 +8,7 @@ export function askOwner(): string | undefined {
   const { org, hasAllOrgs = true } = readMe();
   if (org !== undefined || !hasAllOrgs) return org;
   // With AUTH_ORGS=off, the API ignores an organization that the token names.
-  const suggested = lastAnswer ?? fromClaims(readToken() ?? '').org;
+  const suggested = lastAnswer ?? readClaims(readToken() ?? '').org;
   lastAnswer = prompt('Which organization is this for?', suggested)?.trim() || undefined;
   return lastAnswer;
 }

@@ -35,7 +35,7 @@ export async function askPipeline(): Promise<Pipeline | Silence> {
   try {
     const [pipeline, consumers] = await Promise.all([
       inTime((signal) => take(client.GET('/v1/pipeline', { signal }))),
-      // An older API does not count them.
+      // The other figures are useful without this count.
       inTime((signal) => take(client.GET('/v1/pipeline/consumers', { signal }))).catch(() => undefined),
     ]);
     return { ...pipeline, consumers };

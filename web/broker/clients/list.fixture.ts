@@ -16,8 +16,8 @@ export async function importRows(
   return importBook(list, book, '2026-11-27');
 }
 
-/** As release 06dd27fa stored it, with every parameter that a household could have. */
-export const releasedQuery = [
+/** As a list of version 1 stores it, with every parameter that a household could have. */
+export const firstVersionQuery = [
   'county=48201&zipCode=77004&age=52&age=50&age=8&self=0&spouse=1&dependent=2&needsNoCoverage=2&usesTobacco=0',
   'isPregnant=1&getsNoCredit=1&isTribalMember=0&hasNoProgram=1&care=diabetes&care=specialist_4_180_1&care=low',
   'drug=0_617318_12_70&income=61000&previousIncome=58000&householdSize=4&hasExemption=yes&services=x-ray',
@@ -25,4 +25,4 @@ export const releasedQuery = [
   'compare=example.com%3A98101TX0010004-01%3A2027&metalLevel=Silver&sort=deductible&lang=es',
 ].join('&');
 
-export const released = [{ name: 'Lee Former', query: releasedQuery, savedOn: '2026-12-26' }];
+export const firstVersion = [{ name: 'Lee Former', query: firstVersionQuery, savedOn: '2026-12-26' }];

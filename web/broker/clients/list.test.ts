@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { findQuery, toClient } from './household.ts';
-import { empty, importRows, now, plan, released, releasedQuery } from './list.fixture.ts';
+import { empty, firstVersion, firstVersionQuery, importRows, now, plan } from './list.fixture.ts';
 import { maxCopyBytes, parseList, readCopy, writeList } from './list.ts';
 
 const { list } = await importRows(empty, [`Pat Peña,3/4/1970,713-555-0100,77004,38000,${plan}`]);
@@ -21,7 +21,7 @@ test.each([
   [copy.replace('1970-03-04', '1970-13-04'), 'damaged'],
   [copy.replace('"lastKey":1', '"lastKey":0'), 'damaged'],
   [writeList({ ...list, clients: [...list.clients, ...list.clients] }), 'damaged'],
-  [JSON.stringify([...released, null]), 'damaged'],
+  [JSON.stringify([...firstVersion, null]), 'damaged'],
   [' '.repeat(maxCopyBytes + 1), 'larger than'],
 ])('a file that cannot be used is refused with the reason (%#)', async (text, reason) => {
   await expect(readCopy(new Blob([text]), now)).rejects.toThrow(reason);
@@ -44,54 +44,53 @@ test('only named fields are kept, and no Social Security number in any of them',
   expect(writeList(parseList(copy.replace('"key":1', '"key":1,"ssn":"1"'), now))).not.toContain('ssn');
 });
 
-test.each([released, { format: 'planbase-clients', version: 1, clients: released }].map((each) => [each]))(
-  'a client of the first version opens with all parameters, and is quoted with care and drugs (%#)',
-  (stored) => {
-    const [client] = parseList(JSON.stringify(stored), now).clients;
-    expect(`${findQuery(client, 2027)}`).toBe(releasedQuery);
-    expect(toClient(client, 2027)).toMatchObject({
-      name: 'Lee Former',
-      language: 'es',
-      planId: `example.com:${plan}-01:2026`,
-      household: {
-        county: '48201',
-        zipCode: '77004',
-        income: 61_000,
-        previousIncome: 58_000,
-        householdSize: 4,
-        hasCatastrophicExemption: true,
-        people: [
-          {
-            age: 52,
-            usesTobacco: true,
-            isTribalMember: true,
-            careYear: 'diabetes',
-            drugs: [{ rxcui: '617318', fills: 12, price: 70 }],
-          },
-          {
-            age: 50,
-            isPregnant: true,
-            isCreditEligible: false,
-            program: 'none',
-            care: [{ service: 'specialist', count: 4, price: 180 }],
-          },
-          { age: 8, relationship: 'dependent', needsCoverage: false, careYear: 'low' },
-        ],
-      },
-    });
-  },
-);
+test.each(
+  [firstVersion, { format: 'planbase-clients', version: 1, clients: firstVersion }].map((each) => [each]),
+)('a client of version 1 opens with all parameters, and is quoted with care and drugs (%#)', (stored) => {
+  const [client] = parseList(JSON.stringify(stored), now).clients;
+  expect(`${findQuery(client, 2027)}`).toBe(firstVersionQuery);
+  expect(toClient(client, 2027)).toMatchObject({
+    name: 'Lee Former',
+    language: 'es',
+    planId: `example.com:${plan}-01:2026`,
+    household: {
+      county: '48201',
+      zipCode: '77004',
+      income: 61_000,
+      previousIncome: 58_000,
+      householdSize: 4,
+      hasCatastrophicExemption: true,
+      people: [
+        {
+          age: 52,
+          usesTobacco: true,
+          isTribalMember: true,
+          careYear: 'diabetes',
+          drugs: [{ rxcui: '617318', fills: 12, price: 70 }],
+        },
+        {
+          age: 50,
+          isPregnant: true,
+          isCreditEligible: false,
+          program: 'none',
+          care: [{ service: 'specialist', count: 4, price: 180 }],
+        },
+        { age: 8, relationship: 'dependent', needsCoverage: false, careYear: 'low' },
+      ],
+    },
+  });
+});
 
 test.each([
   ['care=medium&care=medium', [undefined, undefined]],
   ['care=medium&care=diabetes', [undefined, 'diabetes']],
-])('the default care of release 06dd27fa is not care that was named (%s)', (care, years) => {
-  const stored = [{ ...released[0], query: `zipCode=77004&age=40&age=42&${care}` }];
+])('the default care of version 1 is not care that was named (%s)', (care, years) => {
+  const stored = [{ ...firstVersion[0], query: `zipCode=77004&age=40&age=42&${care}` }];
   const { people } = toClient(parseList(JSON.stringify(stored), now).clients[0], 2027).household;
   expect(people).toEqual([40, 42].map((age, at) => ({ age, careYear: years[at] })));
 });
 
-test('the workbook of clients that release 06dd27fa downloaded opens as an export', async () => {
+test('the workbook of a list of version 1 opens as an export', async () => {
   const { list } = await importRows(
     empty,
     [
@@ -126,7 +125,7 @@ test('a spouse on another plan still shares the tax credit', async () => {
 });
 
 test('in the next plan year, everyone is older and the current plan is unknown', () => {
-  const [saved] = parseList(JSON.stringify(released), now).clients;
+  const [saved] = parseList(JSON.stringify(firstVersion), now).clients;
   const [pat, lee] = [toClient(list.clients[0], 2028), toClient(saved, 2028)];
   expect(pat).toMatchObject({
     planId: '',

@@ -193,7 +193,7 @@ const readCurrent = fields<ClientList>({
   ),
 });
 
-/** The first version saved the care `medium` for everyone who had named none. Today, that would be care that they named. */
+/** A list of version 1 has the care `medium` for everyone who named none. In version 3, that is care that they named. */
 function dropDefaultCare(query: string): string {
   const entries = [...new URLSearchParams(query)];
   const care = entries.flatMap(([name, value]) => (name === 'care' ? value : []));
@@ -206,7 +206,7 @@ function dropDefaultCare(query: string): string {
   return `${new URLSearchParams(kept)}`;
 }
 
-/** The first version had only households that were saved from the plan finder. */
+/** A list of version 1 has only households that were saved from the plan finder. */
 function readFirstVersion(value: unknown, now: Date): ClientList {
   const read = fields({ name: text, query: (query) => dropDefaultCare(text(query)), savedOn: day });
   const clients = each(read)(value).map(({ name, ...saved }, at) => ({
@@ -218,7 +218,7 @@ function readFirstVersion(value: unknown, now: Date): ClientList {
   return { ...startList(now), lastKey: clients.length, clients };
 }
 
-/** The second version had no IDs, and one day of import for the whole list. */
+/** A list of version 2 has no IDs, and one day of import for the whole list. */
 function upgradeSecondVersion(list: ClientList): ClientList {
   const clients = list.clients.map((client) => ({
     ...client,

@@ -101,7 +101,7 @@ describe('a newer export', () => {
     expect(read(list).remarks.join()).toMatch(/"lots".*"5\/66\/1975"|"5\/66\/1975".*"lots"/);
   });
 
-  test('is merged into a household that release 64e42169 saved', async () => {
+  test('is merged into a household from a list of version 2', async () => {
     const { importedOn, revision, ...listed } = first.clients[0].listed;
     const saved = { query: `${listed.query}&county=48201&drug=1_11__`, savedOn: '2026-11-27' };
     const clients = [{ key: 1, name: 'Pat Peña', listed, saved }];

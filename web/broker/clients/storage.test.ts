@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { saveHousehold } from './changes.ts';
-import { released, releasedQuery } from './list.fixture.ts';
+import { firstVersion, firstVersionQuery } from './list.fixture.ts';
 import { createStore } from './storage.ts';
 
 function makeStorage(initial = {}) {
@@ -96,8 +96,8 @@ test.each(['{', '{"format":"planbase-clients","version":4}'])(
   },
 );
 
-test('the clients of release 06dd27fa move whole and once, and stay where they are until that has worked', () => {
-  const site = makeStorage({ 'planbase-clients': JSON.stringify(released) });
+test('the clients of a list of version 1 move whole and once, and stay where they are until that has worked', () => {
+  const site = makeStorage({ 'planbase-clients': JSON.stringify(firstVersion) });
   const store = openTab(site);
   site.isFull = true;
   store.moveEarlier();
@@ -106,6 +106,6 @@ test('the clients of release 06dd27fa move whole and once, and stay where they a
   store.moveEarlier();
   expect(openTab(site).read()).toMatchObject({
     earlier: undefined,
-    list: { clients: [{ name: 'Lee Former', saved: { query: releasedQuery, savedOn: '2026-12-26' } }] },
+    list: { clients: [{ name: 'Lee Former', saved: { query: firstVersionQuery, savedOn: '2026-12-26' } }] },
   });
 });

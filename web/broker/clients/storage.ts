@@ -17,7 +17,7 @@ export interface Stored {
   readonly isKept: boolean;
   /** Why the latest changes are not stored. */
   readonly fault: string | undefined;
-  /** The clients of release 06dd27fa, which had one list for all sites of a host. They could belong to any of them. */
+  /** A list of version 1, which is stored once for all sites of a host. Its clients could belong to any of them. */
   readonly earlier: ClientList | 'damaged' | undefined;
 }
 

@@ -16,7 +16,7 @@ export interface Agency extends Letterhead {
   readonly logo?: string | undefined;
 }
 
-/** The agent's key has no site prefix, because released versions stored it for the whole host. */
+/** The agent's key has no site prefix, because the name is stored once for the whole host. */
 export const storageNames = {
   name: toStorageName('agency'),
   phone: toStorageName('agency-phone'),

@@ -9,7 +9,7 @@ export const startWorker = () =>
 export const notLoaded = 'The file tools could not be loaded. Reload the page.';
 
 export const toRequest = <Name extends keyof Tasks>(name: Name, input: Parameters<Tasks[Name]>[0]) =>
-  ({ name, input, connection: { url: baseUrl, token: readToken() ?? '', isRenewable: true } }) as Request;
+  ({ name, input, connection: { url: baseUrl, token: readToken() ?? '' } }) as Request;
 
 /** Runs a stateless task in its own worker, so that an import can continue meanwhile. */
 export function askWorker<Name extends keyof Tasks>(

@@ -51,8 +51,7 @@ export type Request = {
   readonly [Name in keyof Tasks]: {
     readonly name: Name;
     readonly input: Parameters<Tasks[Name]>[0];
-    /** A page that has been open since before an upgrade may not renew tokens. */
-    readonly connection: { readonly url: string; readonly token: string; readonly isRenewable?: boolean };
+    readonly connection: { readonly url: string; readonly token: string };
   };
 }[keyof Tasks];
 
@@ -86,7 +85,7 @@ async function run({ name, input, connection }: Request): Promise<unknown> {
   if (name === 'census')
     return await readCensus(input.file, input.kind, input.effectiveDate, input.corrections).catch(toStopped);
   if (name === 'book') return await readBook(input.file, input.planYear, input.corrections).catch(toStopped);
-  const api = new FilesApi(connection, connection.isRenewable ? askPage : undefined);
+  const api = new FilesApi(connection, askPage);
   if (name === 'download') return await download(api, input.query, onProgress, input.hasRowPerPlan);
   if (name === 'check') {
     const found = await check(api, input.files, input.rules, onProgress);

@@ -95,8 +95,8 @@ function mayMeanZero(cell: Cell): boolean {
 }
 
 /**
- * Whether the deductible has a default, and its column has a pair such as `$1,500 / Not Covered`. Version 1.6.0 could
- * import such a column as a custom field, so a question about it must not stop a script.
+ * Whether the deductible has a default, and its column has a pair such as `$1,500 / Not Covered`. Such a column can be
+ * imported as a custom field, so a question about it does not stop a script.
  */
 function hasDefaultBesideUncovered({ defaults }: CorrectedSheet, { values }: Source['column']): boolean {
   const other = { name: 'out-of-network deductible', half: 1 } as const;
