@@ -5,7 +5,7 @@ import { hasInsurance, site } from './site.ts';
 import type { Visitor } from './views.ts';
 
 /** Whether the operator lets anybody read plans. */
-export const isPublic = document.body.dataset['publicOrg'] !== undefined;
+const isPublic = document.body.dataset['publicOrg'] !== undefined;
 
 /** Whether the page is in a folder of static files, where nobody signs in. */
 export const isPublished = document.body.dataset['published'] !== undefined;

@@ -28,7 +28,7 @@ const has = (root, name) => fs.existsSync(join(root, 'node_modules', name));
 const readManifest = (folder) => JSON.parse(fs.readFileSync(join(folder, 'package.json'), 'utf8'));
 
 /** @param {string} root */
-export const isInstalledByHand = (root) => has(root, signs.clients) && !has(root, stamp);
+const isInstalledByHand = (root) => has(root, signs.clients) && !has(root, stamp);
 
 /** @param {string} root */
 export const isForProduction = (root) => isInstalledByHand(root) && !has(root, signs.tools);

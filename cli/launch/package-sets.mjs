@@ -7,18 +7,9 @@ export const sets = /** @type {const} */ (['clients', 'service', 'tools']);
 /** @typedef {Record<'dependencies' | 'optionalDependencies' | 'devDependencies', Record<string, string>>} Manifest */
 
 /** They need no servers, and run on any system. */
-export const clientCommands = [
-  'quote',
-  'publish',
-  'update',
-  'fetch',
-  'census',
-  'renewals',
-  'login',
-  'logout',
-];
+const clientCommands = ['quote', 'publish', 'update', 'fetch', 'census', 'renewals', 'login', 'logout'];
 
-export const toolCommands = ['test', 'bench', 'load', 'chaos', 'pact', 'watch', 'page', 'model'];
+const toolCommands = ['test', 'bench', 'load', 'chaos', 'pact', 'watch', 'page', 'model'];
 
 /** Those of the runtime dependencies that no client command imports. */
 const servicePackages =

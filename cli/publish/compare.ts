@@ -13,7 +13,7 @@ import { unlessDamaged } from './data-files.ts';
 import type { FileFacts } from './edition.ts';
 import { listGroups, readGroup } from './published-plans.ts';
 
-export interface Figures {
+interface Figures {
   readonly insurers: number;
   /**
    * The number of counties that have a benchmark plan: the silver plan from whose premium tax credits are calculated.

@@ -27,7 +27,7 @@ export interface Quoter {
 }
 
 /** Opens the folder of `--from`, or else the API. Throws an ExplainedError if the folder cannot be read. */
-export async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
+async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
   const { from, url, token } = source;
   if (from !== undefined) {
     if ((url ?? token) !== undefined) throw new UsageError('Give --from, or --url and --token, not both.');

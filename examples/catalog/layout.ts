@@ -5,7 +5,7 @@ interface Labeled {
   readonly label: string;
 }
 
-export interface Fact extends Labeled {
+interface Fact extends Labeled {
   readonly isDollars?: boolean;
 }
 

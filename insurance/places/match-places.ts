@@ -21,7 +21,7 @@ interface Match {
 }
 
 /** Returns the ZIP code in a text such as `77004-1234`, `3101` or `Houston, TX 77004`. */
-export function readZipCode(text: string): string | undefined {
+function readZipCode(text: string): string | undefined {
   const [, digits] = /(?<!\d)(\d{3,5}|\d{8,9})(?:[- ]\d{0,4})?$/.exec(dropCountry(text).join(' ')) ?? [];
   if (digits === undefined) return undefined;
   // Spreadsheets drop leading zeros.

@@ -10,7 +10,7 @@ interface Group {
 }
 
 /** Makes a value, and reports the memory that it takes to `count`. */
-export type Load<Value> = (count: (bytes: number) => void) => Promise<Value>;
+type Load<Value> = (count: (bytes: number) => void) => Promise<Value>;
 
 /** Returns the value of a key, which determines its type. A failure is not kept. */
 export type Once = <Value>(group: string, key: string, load: Load<Value>) => Promise<Value>;

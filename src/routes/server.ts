@@ -29,7 +29,7 @@ export interface ServerOptions<Context>
   readonly documentation?: (options: ProtocolOptions) => AnyElysia;
 }
 
-export interface ListenOptions {
+interface ListenOptions {
   readonly hostname: string;
   /** 0 for any free port. */
   readonly port: number;

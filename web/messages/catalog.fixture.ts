@@ -2,7 +2,7 @@ import { compileCatalog, readEnglish, readEntries } from './catalog.ts';
 import { translate } from './translate.ts';
 
 export const englishPo = await readEnglish();
-export const spanishPo = await Bun.file(new URL('es.po', import.meta.url)).text();
+const spanishPo = await Bun.file(new URL('es.po', import.meta.url)).text();
 
 export const spanish = translate('es', compileCatalog(englishPo, spanishPo));
 

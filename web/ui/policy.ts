@@ -6,7 +6,7 @@ import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 import { t, toList } from '../messages/language.ts';
 
 /** Such as `you (36)` or `the person age 34`, to follow "for". */
-export function namePeople({ people }: QuoteRequest, positions: readonly number[]): string {
+function namePeople({ people }: QuoteRequest, positions: readonly number[]): string {
   const ages = toList(positions.flatMap((at) => people[at]?.age ?? []));
   if (positions.length > 1) return t('the people ages {ages}', { ages });
   return positions[0] === 0 ? t('you ({ages})', { ages }) : t('the person age {ages}', { ages });

@@ -18,7 +18,7 @@ export const family = {
   people: [{ age: 40 }, { age: 38 }, { age: 10 }],
 };
 
-export const toHeaders = (token: string) => ({
+const toHeaders = (token: string) => ({
   authorization: `Bearer ${token}`,
   'content-type': 'application/json',
 });

@@ -1,4 +1,5 @@
 import type { Search } from '../../../src/es/client.ts';
+import type { Cost } from '../../../src/es/lists/costs.ts';
 import type { PlanFilter } from '../../../src/es/lists/plan-filter.ts';
 import {
   type Counts,
@@ -9,7 +10,7 @@ import {
   type PlanPlace,
   type PlanSummary,
 } from '../../../src/es/lists/plans.ts';
-import type { Cost, PricedPlan } from '../../markets/price-county.ts';
+import type { PricedPlan } from '../../markets/price-county.ts';
 
 /** Beyond all amounts, so that plans whose cost is unknown come last, by their premiums. */
 const unknownCents = 1e12;

@@ -27,7 +27,7 @@ import { findActivePolicy, findIncrease, findNewPremium, type Renewals, type Ren
 const lowIncome = 10_000;
 
 /** Such as `Silver 94 to Silver 87`; undefined if the variant stays. */
-export function describeVariantChange({ quote }: Renewed): string | undefined {
+function describeVariantChange({ quote }: Renewed): string | undefined {
   const [before, now] = [quote?.renewal?.previous.objectId, quote?.renewal?.objectId].map(
     (objectId = '') => splitVariant(toShownId(objectId)).variant,
   );
@@ -35,17 +35,17 @@ export function describeVariantChange({ quote }: Renewed): string | undefined {
 }
 
 /** Returns the monthly credit of a client who had one, and gets none. An unknown credit is not a lost one. */
-export const findLostCredit = ({ conclusion }: Renewed): number | undefined => conclusion?.lostCredit?.amount;
+const findLostCredit = ({ conclusion }: Renewed): number | undefined => conclusion?.lostCredit?.amount;
 
 /** What the cheapest plan of the metal level would save each month, against the successor. */
-export function findSaving({ quote }: Renewed): number | undefined {
+function findSaving({ quote }: Renewed): number | undefined {
   const [renewed, cheapest] = [quote?.renewal?.netPremium, findCheapest(quote)?.netPremium];
   if (renewed === undefined || cheapest === undefined) return undefined;
   return fromCents(Math.max(0, toCents(renewed) - toCents(cheapest)));
 }
 
 /** Without a known credit, its premium after the credit is unknown, although the quote shows the full price. */
-export function findCheapest(quote: Renewed['quote']) {
+function findCheapest(quote: Renewed['quote']) {
   const [plan] = quote?.items ?? [];
   const isKnown = quote?.subsidy === undefined || quote.subsidy.credit !== undefined;
   return plan && { ...plan, netPremium: isKnown ? plan.netPremium : undefined };

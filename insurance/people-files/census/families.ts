@@ -3,7 +3,7 @@ import type { CensusRow } from './census-row.ts';
 import { splitName } from './names.ts';
 import type { Relationship } from './values.ts';
 
-export interface Dependent {
+interface Dependent {
   readonly row: CensusRow;
   /** Undefined if it is unreadable. */
   readonly relationship: Relationship | undefined;

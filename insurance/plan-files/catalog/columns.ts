@@ -23,7 +23,7 @@ import {
 } from './custom-cells.ts';
 
 /** The columns that identify a row's plan. */
-export const keyColumns: readonly string[] = ['objectId', 'plan', 'revision'];
+const keyColumns: readonly string[] = ['objectId', 'plan', 'revision'];
 
 /** Excel truncates longer cells, so an export leaves such a value out. Only a list can be that long. */
 const maxCellLength = 32_767;

@@ -48,7 +48,7 @@ function findResemblance(table: Table): Resemblance {
 export const hasFaultyHeader = (table: Table): boolean => findResemblance(table) === 'faulty';
 
 /** Whether these are the headers of a catalog that needs no confirmation. */
-export const areOwnHeaders = (titles: readonly string[]): boolean =>
+const areOwnHeaders = (titles: readonly string[]): boolean =>
   titles.length > 1 &&
   (titles.includes('objectId') || titles.includes('plan')) &&
   new Set(titles).size === titles.length &&

@@ -9,7 +9,7 @@ import { adultAge, familyTiers } from '../../rules/rating/household.ts';
 import { ageBands } from '../../rules/rating/premium.ts';
 import { absent, notSold, type RateGroup, unknown } from './rates.ts';
 
-export type Prices = Omit<Premium, 'ratingArea' | 'counties' | 'zipCodes' | 'validFrom' | 'validTo'>;
+type Prices = Omit<Premium, 'ratingArea' | 'counties' | 'zipCodes' | 'validFrom' | 'validTo'>;
 
 export interface Priced {
   /** Undefined if there are only placeholders: the plan is not sold there. */

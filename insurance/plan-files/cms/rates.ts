@@ -21,7 +21,7 @@ export const [absent, notSold, unknown] = [0, -1, -2];
  * Rates in a typed array, indexed by age band or family tier. A year's files have 2.2 million rates, and maps would
  * take ten times the memory.
  */
-export class RateList {
+class RateList {
   readonly rates: Float64Array;
   readonly #rows: Int32Array;
 

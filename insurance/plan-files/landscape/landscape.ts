@@ -14,7 +14,8 @@ import { findValueColumns, type ValueColumn } from './columns.ts';
  * Special values in place of an amount. `unstated`: a blank cell or "Not Applicable." `included`: "Included in
  * Medical." `elsewhere`: "See Plan Brochure." `unreadable`: a cell that cannot be parsed, and has been reported.
  */
-export const [unstated, included, elsewhere, unreadable] = [-1, -2, -3, -4];
+const unstated = -1;
+export const [included, elsewhere, unreadable] = [-2, -3, -4];
 
 /** The integer in `LandscapePlan.values` that stands for a 100% share of essential health benefits (EHB). */
 export const wholeShare = 1_000_000;

@@ -1,7 +1,7 @@
 /** What the checks of a plan report. */
 import type { Limits } from '../rating/rate-card.ts';
 
-export type FindingCode =
+type FindingCode =
   | 'deductible-above-maximum'
   | 'individual-above-family'
   | 'maximum-above-limit'

@@ -2,14 +2,8 @@ import { toCatalog } from './catalog.ts';
 import { ListBuilder } from './list-builder.ts';
 import { openLists } from './lists.ts';
 
-export const [statin, statinBrand, thinner, thinnerGeneric, retired, unheardOf] = [
-  '10',
-  '11',
-  '20',
-  '21',
-  '30',
-  '40',
-];
+export const [statin, statinBrand, thinner, retired, unheardOf] = ['10', '11', '20', '30', '40'];
+const thinnerGeneric = '21';
 
 export const names = {
   items: [

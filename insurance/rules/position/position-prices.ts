@@ -18,7 +18,7 @@ export interface PositionChoice {
   readonly metal?: string | undefined;
 }
 
-export interface Priced {
+interface Priced {
   readonly plan: PlanCard;
   readonly premium: number | LeftOut['reason'];
 }

@@ -14,7 +14,7 @@ type Source = Sources[number]['source'];
 export const listedVariants: readonly Variant[] = ['01', '04', '05', '06'];
 
 /** Whether the landscape file would list a plan. Quotes leave out the examples wherever there are real plans. */
-export const isListed = ({ kind, isFictional }: Pick<PlanCard, 'kind' | 'isFictional'>): boolean =>
+const isListed = ({ kind, isFictional }: Pick<PlanCard, 'kind' | 'isFictional'>): boolean =>
   kind.market === 'individual' &&
   !kind.isDental &&
   listedVariants.includes(kind.variant ?? '01') &&

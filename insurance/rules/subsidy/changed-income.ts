@@ -6,7 +6,7 @@ export const canIncomeHaveChanged = (planYear: number, now: Date): boolean =>
   now.getFullYear() === planYear && now.getMonth() >= 1;
 
 /** After the 15th, most of this month's pay is among what was earned so far. */
-export const countMonthsLeft = (now: Date): number => 12 - now.getMonth() - (now.getDate() > 15 ? 1 : 0);
+const countMonthsLeft = (now: Date): number => 12 - now.getMonth() - (now.getDate() > 15 ? 1 : 0);
 
 /** Returns `income` and `monthlyIncome` of a quote's request. */
 export const findChangedIncome = (earnedSoFar: number, monthly: number, now: Date) => ({

@@ -46,7 +46,7 @@ export function toListed({ changeSet, _org, lastAt, created, changed, deleted }:
  * @param changes newest first
  * @param known the results for the newer changes, by `toKey`
  */
-export function findUndone<Change extends Listed>(
+function findUndone<Change extends Listed>(
   change: Change,
   changes: readonly Change[],
   known?: ReadonlyMap<string, Undone<Change>>,

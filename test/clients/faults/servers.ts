@@ -100,5 +100,3 @@ export async function startServers() {
     callRedis,
   };
 }
-
-export type Servers = Awaited<ReturnType<typeof startServers>>;

@@ -13,11 +13,12 @@ import {
   type Written,
 } from '../../../src/client/change-sets/history.ts';
 import { listEdits } from '../../../src/client/change-sets/trails.ts';
+import { toKey } from '../../../src/client/change-sets/undone.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { withoutVariant } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { describeVariants, type SharedLine } from '../sheet/describe.ts';
-import { type Event, fromChangeSet, fromSingle, mergeEvents, toKey } from './events.ts';
+import { type Event, fromChangeSet, fromSingle, mergeEvents } from './events.ts';
 
 /** Returns the newest `count` events with a write that matches, and whether there are more. */
 export async function readEvents(send: Send, count: number, filter: Filter = {}) {

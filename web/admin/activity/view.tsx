@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { Send } from '../../../src/client/change-sets/history.ts';
-import { readUndone } from '../../../src/client/change-sets/undone.ts';
+import { readUndone, toKey } from '../../../src/client/change-sets/undone.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { useLoaded } from '../../api.ts';
 import { Failure, useTitle } from '../../ui/parts.tsx';
 import { ConsolePage } from '../console/page.tsx';
-import { fromChangeSet, toKey } from './events.ts';
+import { fromChangeSet } from './events.ts';
 import { FilterForm, hasFilters, noFilters, toParameters } from './filters.tsx';
 import { readEvents } from './read.ts';
 import { EventRow } from './row.tsx';

@@ -24,7 +24,7 @@ interface Media {
   >;
 }
 
-export interface Example {
+interface Example {
   readonly title: string;
   /** Such as `term + has_parent`. */
   readonly clauses: string;

@@ -11,7 +11,7 @@ import { listNamedFields } from './named-fields.ts';
 import { planSearchPath, toRequest } from './routes.ts';
 
 /** Sends the text without parsing it, so that the API judges exactly what a program would send. */
-export async function search(
+async function search(
   text: string,
   signal: AbortSignal,
   onAdvice?: (advice: readonly string[]) => void,

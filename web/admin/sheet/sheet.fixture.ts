@@ -3,8 +3,6 @@ import { listColumns } from './columns.ts';
 import { listFields } from './describe.ts';
 import { applyEdits, emptyDraft, typeInto } from './edits.ts';
 
-export const toId = (variant: string) => `example.com:98101TX0010003-${variant}:2027`;
-
 const copays = { '00': 80, '01': 80, '02': 0, '03': 80, '04': 75, '05': 25, '06': 10 };
 
 /** A silver plan in seven variants. */

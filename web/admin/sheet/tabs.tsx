@@ -36,7 +36,7 @@ export type AnyTab = keyof typeof tabs;
 /** The tabs of the contract's own fields. */
 export type Tab = Exclude<AnyTab, 'Attributes' | 'Custom fields'>;
 
-export function findTab({ key }: Field): Tab {
+function findTab({ key }: Field): Tab {
   if (key.startsWith('/premiums/')) return 'Rates';
   return /^\/(?:planCostShares|benefits|linkedPlanServices)\//.test(key)
     ? 'Cost sharing'

@@ -126,7 +126,7 @@ function Rows({ group, open, isWhole, next, lastOpened }: Props & { readonly gro
 }
 
 /** In the language itself, such as `Español`. English goes without saying. */
-export function nameLanguage(tag: string): string {
+function nameLanguage(tag: string): string {
   if (tag === 'en' || !/^[a-z]{2}$/.test(tag)) return '';
   const name = new Intl.DisplayNames(tag === 'es' ? tag : 'en', { type: 'language' }).of(tag) ?? tag;
   return name.charAt(0).toUpperCase() + name.slice(1);

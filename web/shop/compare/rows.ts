@@ -32,7 +32,7 @@ export interface Cell {
   readonly outside: string | undefined;
 }
 
-export interface Row {
+interface Row {
   /** The code of its service, if it has one. */
   readonly code?: string | undefined;
   readonly name: string;

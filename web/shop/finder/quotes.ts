@@ -21,7 +21,7 @@ import { isAbout, isInvalid, ProblemError } from '../../problem.ts';
 import { doctorVisit } from '../../ui/plan-row.tsx';
 import { askFromStart, recallFacts } from './start-date.ts';
 
-export const pageSize = 20;
+const pageSize = 20;
 
 /** The first page is short, because most people choose among its plans. */
 export const countShown = (query: Query): number => readPage(query) * pageSize - pageSize / 2;

@@ -17,14 +17,14 @@ export interface Agency extends Letterhead {
 }
 
 /** The agent's key has no site prefix, because the name is stored once for the whole host. */
-export const storageNames = {
+const storageNames = {
   name: toStorageName('agency'),
   phone: toStorageName('agency-phone'),
   agent: 'planbase-broker',
 } as const;
 
 /** A browser may deny access to its storage, most often in a frame. */
-export function openStorage(): Storage | undefined {
+function openStorage(): Storage | undefined {
   try {
     return isFramed ? undefined : localStorage;
   } catch {

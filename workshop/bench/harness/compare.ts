@@ -7,7 +7,7 @@ import { median } from './statistics.ts';
 import { takeTurn, takeTurns } from './turns.ts';
 
 /** One side of a comparison. */
-export interface Contender {
+interface Contender {
   readonly url: string;
   readonly request: RequestKind;
   /** The processes whose CPU counts. */
