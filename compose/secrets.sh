@@ -42,13 +42,6 @@ derive redis_sentinels redis_password "${sentinel}1:26379,${sentinel}2:26379,${s
 derive redis_url redis_password "redis://:$(read_secret redis_password)@redis:6379"
 derive rabbitmq_url rabbitmq_password "amqp://planbase:$(read_secret rabbitmq_password)@broker:5672"
 
-# to_urls USER:PASSWORD
-to_urls() { echo "https://$1@es01:9200,https://$1@es02:9200,https://$1@es03:9200"; }
 # The service elasticsearch-users creates the user planbase with this password.
-urls=$(to_urls "planbase:$(random)")
-create elasticsearch_urls "$urls"
-# Earlier versions of this script wrote the superuser. URLs that were edited stay as they are.
-if [ "$(read_secret elasticsearch_urls)" = "$(to_urls "elastic:$(read_secret elastic_password)")" ]; then
-  printf '%s\n' "$urls" > secrets/elasticsearch_urls
-  echo 'Planbase now has its own Elasticsearch user. To apply this, run: docker compose up -d --force-recreate --wait'
-fi
+user="planbase:$(random)"
+create elasticsearch_urls "https://$user@es01:9200,https://$user@es02:9200,https://$user@es03:9200"

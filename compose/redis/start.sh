@@ -110,7 +110,7 @@ else
 fi
 apply_password
 if [ "$role" = server ]; then apply_memory; fi
-# Earlier releases wrote 1000, with which the Sentinels can take a new primary for dead before they have connected to it.
+# A saved file may have 1000, with which the Sentinels can take a new primary for dead before they have connected to it.
 sed -i 's/^\(sentinel down-after-milliseconds planbase\) 1000$/\1 1500/' "$draft"
 sync "$draft"
 mv "$draft" "$file"
@@ -118,7 +118,4 @@ mv "$draft" "$file"
 chown redis:redis /data "$file"
 set -- docker-entrypoint.sh redis-server "$file"
 if [ "$role" = sentinel ]; then exec "$@" --sentinel; fi
-if [ -f /rejoin.sh ]; then exec sh /rejoin.sh planbase sentinel1:26379,sentinel2:26379,sentinel3:26379 "$@"; fi
-# A container that was created for an earlier release lacks that script. The Sentinels need this time to replace a primary.
-sleep 3
-exec "$@"
+exec sh /rejoin.sh planbase sentinel1:26379,sentinel2:26379,sentinel3:26379 "$@"

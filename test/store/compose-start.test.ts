@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { atEnd } from '../support/at-end.ts';
 import { readSection } from '../support/manual.ts';
@@ -19,7 +19,7 @@ function createContainer(role: string, options = {}) {
   return { ...container, readLimit, start };
 }
 
-/** Returns a server with the file that releases before 1.7.1 wrote, which records no REDIS_MEMORY. */
+/** Returns a server with a saved file that records no REDIS_MEMORY. */
 function createEarlierServer(limit: string) {
   const redis = createContainer('server');
   const lines = [
@@ -33,7 +33,7 @@ function createEarlierServer(limit: string) {
   return redis;
 }
 
-test('a changed REDIS_MEMORY raises and lowers the limit, and stays in the file for earlier releases', async () => {
+test('a changed REDIS_MEMORY raises and lowers the limit, and stays in the file', async () => {
   const redis = createContainer('server');
   await redis.start('1gb');
   expect(await redis.ask('config', 'rewrite')).toBe('OK');
@@ -141,11 +141,4 @@ test.each([
   await sentinel.start('1gb');
   const report = await sentinel.ask('sentinel', 'master', 'planbase');
   expect(report[report.indexOf('down-after-milliseconds') + 1]).toBe(`${now}`);
-});
-
-test('a container that was created for an earlier release still starts', async () => {
-  const redis = createContainer('server');
-  rmSync(join(redis.folder, 'rejoin.sh'));
-  await redis.start('1gb');
-  expect(await redis.get('replica-priority')).toBe('100');
 });
