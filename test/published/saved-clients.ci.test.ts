@@ -3,7 +3,7 @@ import { describe, expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { makeFolder } from '../support/at-end.ts';
-import { listSince } from '../upgrade/releases.ts';
+import { listWith } from '../upgrade/releases.ts';
 import { openPage } from './open-page.ts';
 import { readRecorded, renewalDay, writeFiles } from './recorded.ts';
 import { planbase } from './support.ts';
@@ -43,7 +43,7 @@ async function expectWhole(page: Page, copy: string): Promise<void> {
   expect(await page.getByLabel('Your notes').inputValue()).toBe('Quiere Oro, "sin deducible"');
 }
 
-const recordings = listSince('64e42169').map(({ name, site }) => [name, site]);
+const recordings = listWith('clients').map(({ name, site }) => [name, site]);
 
 describe.each(recordings)('the client list that %s saved opens whole', (_, name) => {
   const { storage, copy } = readRecorded('clients', name);

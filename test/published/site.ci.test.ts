@@ -14,7 +14,7 @@ import { openMarkets } from '../../packages/planbase-quotes/index.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { setDay } from '../support/day.ts';
 import { expectImported } from '../upgrade/imported-market.ts';
-import { listSince } from '../upgrade/releases.ts';
+import { listWith } from '../upgrade/releases.ts';
 import { readRecorded, writeFiles } from './recorded.ts';
 import { counties, makePlan, org, publish, readAll, toEdition } from './support.ts';
 
@@ -280,7 +280,7 @@ test('a folder of format 1 opens whole, and takes another state', () =>
     expect(outside).toMatchObject({ county: counties.TX, total: 2, subsidy: { benchmark: 450 } });
   }));
 
-test.each(listSince('06dd27fa'))(
+test.each(listWith('folder'))(
   'a folder published by $name opens whole, with its declarations and drug data',
   (release) =>
     expectOpens(release.site, async (markets) =>

@@ -4,13 +4,23 @@ import recorded from './releases.json' with { type: 'json' };
 export const toReleaseName = (commit: string): string =>
   recorded.find((release) => release.commit === commit)?.version ?? commit;
 
-/** Adds a release's `name`, and the names of its recordings: the `file` with its store, and its published `site`. */
-export const toRelease = ({ commit, format, folderFormat }: (typeof recorded)[number]) => ({
+/**
+ * Adds a release's `name`, and the names of its recordings: the `file` with its store, its published `site`, and its
+ * saved `columns`.
+ */
+export const toRelease = ({
+  commit,
+  format,
+  folderFormat,
+  correctionsFormat,
+}: (typeof recorded)[number]) => ({
   commit,
   name: toReleaseName(commit),
   format,
+  correctionsFormat,
   file: `${format}-${commit}.jsonl.gz`,
   site: `${folderFormat}-${commit}`,
+  columns: `${correctionsFormat}-${commit}`,
 });
 
 export type Release = ReturnType<typeof toRelease>;
@@ -24,6 +34,12 @@ export function listSince(first: string): Release[] {
   if (at < 0) throw new Error(`${first} is not in releases.json`);
   return releases.slice(at);
 }
+
+/** The first release with a recording of each kind. All later ones have that kind, too. */
+const firstWith = { backup: 'c89f9deb', folder: '06dd27fa', clients: '64e42169', columns: 'b4a85077' };
+
+/** Returns the releases that have a recording of this kind. */
+export const listWith = (kind: keyof typeof firstWith): Release[] => listSince(firstWith[kind]);
 
 /** Reads a table that lists only the releases that changed something. A commit that is not recorded yet is the newest. */
 export function findFor<Value>(commit: string, changes: Record<string, Value>): Value | undefined {

@@ -1,5 +1,11 @@
 /** What a user has said about a file's columns. It is plain data, which the page and the command can save. */
 
+/**
+ * The format of saved corrections. Format 1 is a bare list, which states no number. Increase it with each change that
+ * the last release cannot read, and keep reading all lower formats.
+ */
+export const correctionsFormat = 1;
+
 /** Says what a column means or, with `value`, how one of its values is to be read. */
 export interface Correction {
   readonly header: string;

@@ -1,0 +1,67 @@
+/** The corrections files that releases have saved with `--corrections`. The web app saves the same text. */
+import { describe, expect, test } from 'bun:test';
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readSaved } from '../../cli/census/review.ts';
+import { readCensus } from '../../insurance/people-files/census/read-census.ts';
+import { parseCustomHeader } from '../../insurance/plan-files/catalog/columns.ts';
+import { customTypeNames } from '../../insurance/plan-files/catalog/custom-cells.ts';
+import { parseMeaning, shares, terms } from '../../insurance/plan-files/catalog/meanings.ts';
+import { defaultHeader } from '../../insurance/plan-files/catalog/review-types.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { readEnd } from '../support/command.ts';
+import { catalogs, toPlansPath, toSavedPath, toSheetPath } from './columns.ts';
+import { importOrg } from './imports.ts';
+import { listWith, releases } from './releases.ts';
+
+const readPlans = (path: string) => Bun.JSONL.parse(readFileSync(path, 'utf8'));
+
+describe.each(listWith('columns'))('the columns that $name saved', (release) => {
+  const original = readFileSync(toSavedPath(release), 'utf8');
+
+  test.each(catalogs)('give the same plans of %s.csv, without a question', async (sheet) => {
+    const folder = makeFolder();
+    const [file, saved, out] = [`${sheet}.csv`, 'columns.json', 'plans.ndjson'].map((name) =>
+      join(folder, name),
+    );
+    copyFileSync(toSheetPath(sheet), file);
+    copyFileSync(toSavedPath(release), saved);
+    const command = ['cli/main.ts', 'import', file, '--org', importOrg, '--corrections', saved, '--out', out];
+    const child = Bun.spawn([process.execPath, ...command], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const { code, errors } = await readEnd(child);
+    expect(code, errors).toBe(0);
+    expect(readPlans(out)).toEqual(readPlans(toPlansPath(release, sheet)));
+    expect(readFileSync(saved, 'utf8')).toBe(original);
+  });
+
+  test('open whole', async () => {
+    expect(await readSaved(toSavedPath(release))).toEqual(JSON.parse(original));
+  });
+
+  test('give the same people of a census', async () => {
+    const saved = await readSaved(toSavedPath(release));
+    const census = await readCensus(Bun.file(toSheetPath('census')), 'small-group', '2026-01-01', { saved });
+    expect(census.employees.map(({ facts }) => facts.people)).toEqual([
+      [
+        { age: 41, relationship: 'self' },
+        { age: 39, relationship: 'spouse' },
+      ],
+      [{ age: 35, relationship: 'self' }],
+    ]);
+  });
+});
+
+test("the last release's saved columns have every kind of entry", async () => {
+  const corrections = (await readSaved(toSavedPath(releases.at(-1)))).flatMap((each) => each.corrections);
+  const ofColumns = corrections.filter(({ value }) => value === undefined);
+  const targets = ofColumns.flatMap(({ meaning }) => parseMeaning(meaning) ?? []);
+  const collect = (read) => new Set(targets.flatMap((target) => read(target) ?? []));
+  expect(collect(({ share }) => share)).toEqual(new Set(shares));
+  expect(collect(({ term }) => term)).toEqual(new Set(terms));
+  expect(collect(({ half }) => half)).toEqual(new Set([0, 1]));
+  expect(collect(({ isFromName }) => isFromName)).toEqual(new Set([true]));
+  expect(collect(({ name }) => parseCustomHeader(name)?.type)).toEqual(new Set(customTypeNames));
+  expect(ofColumns.map(({ meaning }) => meaning)).toContain('ignore');
+  const ofValues = corrections.filter(({ value }) => value !== undefined);
+  expect(new Set(ofValues.map(({ header }) => header === defaultHeader))).toEqual(new Set([true, false]));
+});
