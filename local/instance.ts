@@ -127,7 +127,10 @@ function isAccessible(path: string): boolean {
   return true;
 }
 
-/** Returns a folder for engines of root. Earlier versions used one that Debian 13 cleans. */
+/**
+ * Returns a folder for engines of root. Data that is in /var/tmp stays there, but new data does not go there, because
+ * Debian 13 cleans that folder.
+ */
 function rootFolder(top: string): string {
   const former = privateFolder('/var/tmp', top);
   return existsSync(former) ? former : privateFolder('/var/lib', top);

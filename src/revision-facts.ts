@@ -3,8 +3,8 @@
  * that it does not know.
  *
  * Each write appends an entry to a Redis stream. The entry has the basic metadata in its field `change`, and the facts
- * in its field `facts`, both as JSON. They are separate because the backup command of earlier releases fails if
- * `change` has an unknown property.
+ * in its field `facts`, both as JSON. They are separate because the backup command fails if `change` has a property
+ * that it does not know. Entries of store formats 1 and 2, and some of format 3, have no `facts`.
  *
  * When you add a fact, the type check reports each constant that must list it, such as `factNames`.
  */

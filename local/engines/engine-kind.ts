@@ -33,7 +33,7 @@ export function readEngineKind(instance: Instance): EngineKind | undefined {
     const kind = readFileSync(kindFile(instance), 'utf8');
     return engineKinds.find((each) => each === kind);
   } catch {
-    // Commit 35fe549 always used packages, and did not store the kind.
+    // A data folder from the time of store format 1 records no kind, and always belongs to packages.
     return existsSync(join(instance.engineFolder, 'redis')) ? 'packages' : undefined;
   }
 }

@@ -5,8 +5,8 @@ import { keepSubscribed } from './keep-subscribed.ts';
  * Open cursors are limited, so a paged search holds a slot in the API process that served its first page. But any
  * process may serve its last page, and then publishes the slot's ID to all others. Nothing stores these notices: if one
  * gets lost, the slot stays taken until its cursor expires. A notice that renews a slot also has the new lifetime, and
- * if it gets lost, the scroll may end early with an error. Earlier versions take a notice that they do not know for an
- * unknown ID, and ignore it.
+ * if it gets lost, the scroll may end early with an error. A process takes a notice that it does not know for an
+ * unknown ID, and ignores it.
  */
 
 const toChannel = ({ names }: Pick<Store, 'names'>) => names.key('finished-cursors');
@@ -17,7 +17,7 @@ export function publishFinishedCursor(store: Store, slotId: string): void {
   store.redis.publish(toChannel(store), slotId).catch(() => {});
 }
 
-/** The prefix contains no space, because 1.6.0 would read the text after a space as a lifetime. */
+/** The prefix contains no space, because the text after a space is read as a lifetime. */
 const exhaustedPrefix = 'exhausted:';
 
 /** Tells all API processes that the scroll in this slot has served its last hit. */

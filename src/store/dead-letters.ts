@@ -4,8 +4,8 @@ import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
 
 /**
- * The index that a dead letter was meant for. Letters for the history do not come from RabbitMQ, except those that an
- * earlier version has left there.
+ * The index that a dead letter was meant for. Letters for the history do not come from RabbitMQ, except those that a
+ * store of format 2 has left there.
  */
 export const letterQueues = ['search', 'history'] as const;
 export type LetterQueue = (typeof letterQueues)[number];

@@ -1,7 +1,7 @@
 /** Counts, across all API processes, how often the scroll ID from a scroll's first response was used to get hits. */
 import type { Store } from './connection.ts';
 
-/** The key begins with `lease:` only because the `backup` command of 1.6.0 refuses unknown kinds of keys. */
+/** The key begins with `lease:` because a backup leaves such keys out, and refuses unknown kinds of keys. */
 const toKey = ({ names }: Store, slotId: string) => names.key(`lease:scroll:${slotId}`);
 
 /** Increments the count and returns it; undefined if Redis fails, for example because it is out of memory. */

@@ -1,4 +1,4 @@
-import { sharedFormat, storeFormat } from '../format.ts';
+import { storeFormat } from '../format.ts';
 import { untilReplicated } from './barrier.ts';
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
@@ -8,10 +8,10 @@ export async function readStoreId({ redis, names }: Store): Promise<string | und
   return (await redis.hget(names.state, 'store')) ?? undefined;
 }
 
-/** Returns whether the store has this id, and a format on which this version works without an upgrade. */
+/** Returns whether the store has this id, and the format of this version. */
 export async function hasIdentity({ redis, names }: Store, id: string | undefined): Promise<boolean> {
   const [found, format] = await mapRedisErrors(redis.hmget(names.state, 'store', 'format'));
-  return found === id && Number(format) >= sharedFormat && Number(format) <= storeFormat;
+  return found === id && Number(format) === storeFormat;
 }
 
 /** Sets the id of the store, unless it has one. Returns its id. */

@@ -6,7 +6,6 @@ import { announce, Broker } from '../../src/consumers/queues/broker.ts';
 import { deadLetter, leaveToClaims } from '../../src/consumers/queues/retry-later.ts';
 import { subscribe } from '../../src/consumers/queues/subscribe.ts';
 import { deadQueue, declarations } from '../../src/consumers/queues/topology.ts';
-import { deleteHistoryQueues } from '../../src/consumers/relay/former-queues.ts';
 import { Metrics } from '../../src/metrics/metrics.ts';
 import { measurePauses } from '../../src/metrics/pauses.ts';
 import { Names } from '../../src/names.ts';
@@ -115,28 +114,6 @@ test('a relay that stops gives back a message of which it could store only the f
   await send(deadQueue, Buffer.from(JSON.stringify({ ...changes[0], plan: 'later' })), {}, vhost.url);
   await drainUntil(10, 'the later letter is stored', async () => (await listStored()).includes('later'));
   expect(await listStored()).toEqual(['a', 'b', 'c', 'later']);
-});
-
-test("an earlier version's queues are deleted only without its consumer, and after their letters are stored", async () => {
-  const [work, dead] = ['history', 'history.dead'].map((name) => names.queue(name));
-  const exists = async (queue) =>
-    (await broker.admin.run((channel) => channel.checkQueue(queue))) !== undefined;
-  await onChannel(async (channel) => {
-    for (const queue of [work, dead]) await channel.assertQueue(queue);
-    for (const change of changes) channel.sendToQueue(dead, Buffer.from(JSON.stringify(change)));
-    const { consumerTag } = await channel.consume(work, () => {});
-    await until(
-      'the letters have arrived',
-      0,
-      async () => (await channel.checkQueue(dead)).messageCount === 3,
-    );
-    await deleteHistoryQueues({ store, broker });
-    expect(await exists(work)).toBe(true);
-    await channel.cancel(consumerTag);
-  }, vhost.url);
-  await deleteHistoryQueues({ store, broker });
-  expect((await listDeadLetters(store, 'history', '0', 10)).map(({ plan }) => plan)).toEqual(['a', 'b', 'c']);
-  expect([await exists(work), await exists(dead)]).toEqual([false, false]);
 });
 
 test('a rejected change is acknowledged only when a queue has its copy', async () => {

@@ -71,7 +71,7 @@ test('a failed declaration rejects with the reason and leaves no connection', as
   }
 });
 
-test('dead letters may return any number of times, and queues that earlier versions declared stay in use', async () => {
+test('dead letters may return any number of times, and existing queues with other arguments stay in use', async () => {
   const own = await makeVhost(`earlier-${unique()}`);
   const earlier = names.queue('search.bulk');
   const options = { arguments: { 'x-queue-type': 'quorum' } };

@@ -79,14 +79,14 @@ function damageHistoryFiles(folder) {
   for (const path of listHistoryFiles(folder)) writeFileSync(path, readFileSync(path).reverse());
 }
 
-/** Leaves the manifest as 1.2.0 writes it. */
+/** Removes the count of revisions, which a manifest of backup format 1 may lack. */
 async function removeCount(folder) {
   const { format: _, files, ...manifest } = await readManifest(folder);
   await writeManifest(folder, { ...manifest, files: files.map(({ history: _, ...file }) => file) });
 }
 
 // It comes first, because later tests leave gaps in the history.
-test('a damaged backup of 1.2.0 is repaired only if the history has no gap', async () => {
+test('a damaged backup without a count of revisions is repaired only if the history has no gap', async () => {
   const folder = makeFolder();
   const first = await create();
   await edit(first, { copay: 1 });

@@ -180,7 +180,7 @@ test('a restore keeps the links of changes, and invents none', async () => {
   await replace(plan.objectId, { ...text({ ...plan, planType: 'a' }), facts: `{"copyOf":${base - 1}}` });
   await remove(plan.objectId);
   const records = await read();
-  // As in a backup of 1.1.0.
+  // As in a backup whose revisions have no facts.
   delete records.at(-1).base;
   await write(records);
   await finishRestore(copy);

@@ -116,15 +116,13 @@ test('redriving a dead letter makes a revision pending that the history rejected
   expect(await readDeadLetter(store, id)).toMatchObject({ id, redriving: false });
 });
 
-test('dropping a dead letter abandons its revision; losing the queue retries it', async () => {
+test('dropping a dead letter abandons its revision', async () => {
   const [first, second] = [await create('p'), await create('q')];
   for (const revision of [first, second]) await rejectRevision(store, revision);
   const [id = ''] = await ids('history');
   await dropDeadLetter(store, id);
   expect(await store.redis.zrange('{planbase}:failed:history', '0', '-1')).toEqual([second]);
-  await lossesIn(store).note('history.retry.1000');
-  expect(await pendingRevisions(store)).toEqual([second]);
-  expect((await readPipeline(store)).history.failed).toBe(0);
+  expect(await pendingRevisions(store)).toEqual([]);
   // Readers of the history are warned that it lacks the abandoned revision.
   expect(await readGap(store)).toBeNumber();
 });
@@ -135,11 +133,10 @@ test('a failed plan is pending again after a loss of its queue', async () => {
   await failPlan(store, present, 'no good', wide);
   const losses = lossesIn(store);
   await losses.note('search');
-  await losses.note('history.dead');
   expect(await state('p')).toBe('failed');
   await losses.note('search.dead');
   expect(await state('p')).toBe('pending');
-  expect(Object.keys(await losses.read()).toSorted()).toEqual(['history.dead', 'search', 'search.dead']);
+  expect(Object.keys(await losses.read()).toSorted()).toEqual(['search', 'search.dead']);
 });
 
 test('the command redrives and drops only the letters that it is given, and says which it could not', async () => {

@@ -101,7 +101,7 @@ test('claims an equal share of each organization, those that have waited longest
   expect((await claim(100, 1)).plans).toEqual(['d']);
 });
 
-test('claims revisions that a process of an earlier version has committed', async () => {
+test('claims revisions whose organization has no turn, as in a store of format 2', async () => {
   await create('p', { org: 'a' });
   await create('q', { org: 'b' });
   await store.redis.del('{planbase}:turns:history');

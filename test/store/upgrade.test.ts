@@ -1,4 +1,4 @@
-/** The conversion of format 1, with more data than one call converts. test/upgrade/ opens that release's own store. */
+/** The conversion of format 1, with more data than one call converts. test/upgrade/ opens a recorded store. */
 import { expect, test } from 'bun:test';
 import { readHead, readPage } from '../../src/store/feed/exports.ts';
 import { upgradeStore } from '../../src/store/upgrade.ts';
@@ -14,6 +14,7 @@ const list = (prefix: string, length: number) => Array.from({ length }, (_, at) 
 async function convert(head: number): Promise<void> {
   await redis.hset(names.state, { number: head, head });
   await upgradeStore(store);
+  expect(await redis.hmget(names.state, 'format', 'formerQueues', 'historyQueues')).toEqual(['3', '1', '1']);
 }
 
 const pageEnds = [

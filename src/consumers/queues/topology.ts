@@ -51,7 +51,7 @@ export const deliveryLimit = 100;
 
 /**
  * Stands for "unlimited", because a dead letter is redelivered whenever Redis has no room for it. RabbitMQ 4 drops
- * messages after 20 redeliveries unless a queue sets its own limit, and earlier versions do not support -1.
+ * messages after 20 redeliveries unless a queue sets its own limit, and RabbitMQ 3 does not support -1.
  */
 const noDeliveryLimit = 1_000_000_000;
 

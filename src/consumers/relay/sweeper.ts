@@ -8,24 +8,19 @@ import { forgetPauses } from '../../store/indexing/pauses.ts';
 import { writeConsumers, writeGauges } from '../../store/indexing/pipeline.ts';
 import type { Broker } from '../queues/broker.ts';
 import { type StallDeps, StallReporter } from '../stall-reporter.ts';
-import { deleteHistoryQueues } from './former-queues.ts';
+import { deleteHistoryQueues, type FormerQueuesDeps } from './former-queues.ts';
 
 /*
  * The sweeper removes what is no longer needed: data about old deletions, the stall reports of dead processes, and the
- * queues of earlier versions. It also stores the depths of all queues, and the number of consumers. Only the relay that
+ * queues of store format 2. It also stores the depths of all queues, and the number of consumers. Only the relay that
  * holds the lease sweeps. On SIGKILL the lease expires, and another relay continues.
  */
 /** Plans that one call of `forgetRemoved` checks. */
 const maxForgotten = 500;
 /** Maximum number of calls of `forgetRemoved` in one round. */
 const maxForgets = 100;
-/**
- * How long to wait before looking for earlier versions' queues again, after finding none. The wait is long, because
- * RabbitMQ logs an error for a missing queue.
- */
-const formerQueuesEveryMs = 600_000;
 
-export interface SweeperDeps extends StallDeps {
+export interface SweeperDeps extends StallDeps, FormerQueuesDeps {
   readonly broker: Broker;
   readonly name: string;
   readonly sweepEveryMs: number;
@@ -41,7 +36,6 @@ export async function sweep(deps: SweeperDeps, signal: AbortSignal): Promise<voi
   const pause = new StallReporter(deps, 'sweeper');
   const take = (ms: number) => failpoint('sweep.lease', () => takeLease(store, 'sweeper', name, ms));
   const sweepLease = { take, leaseMs: deps.leaseMs };
-  let formerQueuesDueMs = 0;
   const round = async () => {
     sweeping.setSweeping(true);
     await forgetOld(deps, signal);
@@ -54,8 +48,7 @@ export async function sweep(deps: SweeperDeps, signal: AbortSignal): Promise<voi
       blame('RabbitMQ'),
     );
     await failpoint('sweep.gauges', () => writeConsumers(store, consumers));
-    if (performance.now() >= formerQueuesDueMs && !(await deleteHistoryQueues(deps)))
-      formerQueuesDueMs = performance.now() + formerQueuesEveryMs;
+    await deleteHistoryQueues(deps);
   };
   while (!signal.aborted) {
     await untilNext(deps.sweepEveryMs, signal);

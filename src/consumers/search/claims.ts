@@ -40,7 +40,7 @@ export interface ClaimsDeps {
  * them under a claim, which is a lease: if the process dies, the claim expires, and another process takes the plans.
  *
  * Plans in a backlog that a consumer has reported (`backlog-reports.ts`) are not overdue. But a report takes a moment,
- * and 1.6.0 makes none, so a consumer that has a backlog itself takes only a few overdue plans at a time. An idle one
+ * so a consumer that has a backlog itself takes only a few overdue plans at a time. An idle one
  * sleeps until the next plan can be overdue. Plans that an engine fails to write are given back halfway through the
  * claim, so that an expired claim means that its process has died.
  */

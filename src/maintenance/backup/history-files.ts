@@ -103,8 +103,7 @@ async function findMissing(search: Search, former: Former, wanted: readonly numb
   }
   const missing = [...lacking];
   if (damaged.length === 0) return { missing, keptCount };
-  // Versions up to 1.2.0 stored no count of revisions in the manifest. For their backups, check instead that the
-  // history has no gaps.
+  // A manifest of backup format 1 may have no count of revisions. Then check instead that the history has no gaps.
   const canReplace =
     covered === undefined
       ? await hasAllCommits(search, position, signal)
@@ -123,9 +122,8 @@ async function hasAllCommits(search: Search, position: number, signal: AbortSign
 }
 
 /**
- * Returns a name `history-<number>.jsonl.gz` that the former backup does not use. Earlier versions resume after the
- * highest such number, and must not skip a revision. So this counts down from `position` to the first free number. From
- * position 0 it counts up, which stays far below any revision.
+ * Returns a name `history-<number>.jsonl.gz` that the former backup does not use. It counts down from `position` to the
+ * first free number, or up from position 0.
  */
 function chooseName(former: Former | undefined, position: number): string {
   const step = position === 0 ? 1 : -1;

@@ -31,7 +31,7 @@ const drugs = (field, value) => ({ kind: 'drugs', org: 'o', field, value: JSON.s
 const lists = { date: '2026-01-01', rxcuiSteps: [], terms: [], lists: [] };
 const fields = ['id', 'search', 'p', '7', '{}', '{}'];
 
-test('all known records are accepted, also a plan that only an older version allowed', async () => {
+test('all known records are accepted, also a plan that a write would refuse', async () => {
   const unknown = await check([
     plan({ planType: 'with a \u0007' }),
     change({ statedByClient: { onBehalfOf: 'b', reason: 'c' } }),

@@ -29,7 +29,7 @@ test.each([
   ['a copy stands for two edits', [edit(2, 1), edit(3, 2), edit(4, 1, { copyOf: 3 })]],
   ['a copy stands for edits with a gap between them', [edit(2, 1), edit(4, 3), edit(5, 1, { copyOf: 4 })]],
   ['a lost copy was made again', [edit(2, 1), edit(3, 1, { copyOf: 2 }), edit(4, 1, { copyOf: 2 })]],
-  ['1.1.0 has recovered an edit without links', [edit(2, 1, unlinked), edit(3, 1, unlinked)]],
+  ['an edit without links was recovered', [edit(2, 1, unlinked), edit(3, 1, unlinked)]],
   ['only a repair is gone', [repair(2, 1), edit(3, 1)]],
   ['the loss is accepted', [edit(2, 1), repair(3, 1, { statedByClient: { reason: toAcceptedReason(2) } })]],
 ])('no write counts as lost if %s', (_, writes) => {

@@ -1,8 +1,8 @@
 /**
  * An operator settles a lost write by accepting the loss, or by applying its values over later writes. Either action
  * commits a revision of the plan, so the decision is in both engines and in every backup. The lost revision is named in
- * the text of the `reason`, because 1.2.0 would refuse to restore a new property. The history keeps these texts, so
- * they must not change.
+ * the text of the `reason`. Stores of format 3, their history, and their backups keep these texts, so they must not
+ * change.
  */
 import type { HistorySummary } from '../../es/history-index.ts';
 

@@ -10,15 +10,12 @@ import { UnreadableEntryError } from './unreadable.ts';
  */
 export type RawEntry = [id: string, fields: string[]];
 
-/** What a client says about its change, unverified. Changes that earlier versions of Planbase stored lack it. */
+/** What a client says about its change, unverified. A stored change of any format may lack it. */
 export interface StatedByClient {
   /** The person for whom the client makes the change. */
   readonly onBehalfOf?: string;
   readonly reason?: string;
-  /**
-   * The ID that groups related writes. It is here rather than beside `actor`, because 1.0.0 passes this object on
-   * whole, but drops other properties that it does not know.
-   */
+  /** The ID that groups related writes. Store format 3 keeps it in this object, and not beside `actor`. */
   readonly changeSet?: string;
 }
 

@@ -15,7 +15,7 @@ local function remove_dead_letter(id)
   if not fields[1] then return 0 end
   redis.call('ZREM', DEAD_LETTERS, id)
   redis.call('ZREM', dead_letters_of(fields[1]), id)
-  -- Earlier versions kept the letters that were waiting for a redrive in this set.
+  -- Store formats 1 and 2 kept the letters that were waiting for a redrive in this set.
   redis.call('ZREM', DEAD_LETTERS .. ':redrive', id)
   redis.call('HINCRBY', STATE, 'deadLetterBytes', -fields[2])
   redis.call('DEL', key)
@@ -135,11 +135,10 @@ end
 
 -- ARGV: a queue that was lost with its messages.
 --
--- If it was a queue of retries or dead letters, nothing would retry the failed plans or revisions any more, so all of
--- them become pending again.
+-- If it was a queue of retries or dead letters, nothing would retry the failed plans any more, so all of them become
+-- pending again.
 function api.note_loss(_, args)
   redis.call('HSET', ROOT .. 'losses', args[1], now_ms())
-  local projection, kind = string.match(args[1], '^(%a+)%.(%a+)')
-  if kind ~= 'retry' and kind ~= 'dead' then return end
-  if projection == 'search' then retry_failed() else retry_failed_history() end
+  local kind = string.match(args[1], '^search%.(%a+)')
+  if kind == 'retry' or kind == 'dead' then retry_failed() end
 end

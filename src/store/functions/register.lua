@@ -5,14 +5,17 @@
 -- this flag if they free memory or continue existing work: otherwise no memory could be freed, and acknowledged writes
 -- would not reach the index.
 --
--- On a store of a format that this version does not use, only `upgrade` and `restore` run.
+-- A store of format 2 is read as it is, and is converted before the first function that may write to it (upgrade.lua).
+-- So a command works on it even if no process has started. On a store of any other format than FORMAT, only `upgrade`
+-- and `restore` run.
 
 local function register(name, flags)
   redis.register_function { function_name = '@prefix@_' .. name, flags = flags, callback = function(keys, args)
     use_keys(keys[1])
     local format = format_of_store()
-    use_format(format)
-    if (format < SHARED_FORMAT or format > FORMAT) and name ~= 'upgrade' and name ~= 'restore' then
+    if format == 2 then
+      if flags[1] ~= 'no-writes' and name ~= 'restore' then convert_format_2() end
+    elseif format ~= FORMAT and name ~= 'upgrade' and name ~= 'restore' then
       return redis.error_reply('FORMAT ' .. format)
     end
     return api[name](keys, args)

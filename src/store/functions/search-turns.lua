@@ -1,6 +1,6 @@
 -- Shares Elasticsearch's memory among the costly searches of all API processes: see search-turns.ts. A turn is one
 -- search's reservation of memory. Its owner is usually the organization that sent the search. The keys begin with
--- `lease:`, which every release's backup knows to leave out.
+-- `lease:`, so that a backup leaves them out.
 
 -- ARGV:
 -- - the owner

@@ -3,7 +3,7 @@ import type { Store } from '../connection.ts';
 /**
  * Tells whether any process uses a lease. Reading its key cannot tell that, because a holder may release the lease
  * after a few milliseconds. But Redis aborts a transaction if a key has changed since `WATCH`, however briefly. That
- * needs no help from the holder, so it works with every released version.
+ * needs no help from the holder, so it works with a holder of any version.
  *
  * `WATCH` belongs to the connection, so a store can have only one such watch, and must send no other `EXEC`.
  */

@@ -59,8 +59,8 @@ export async function writeGauges(store: Store, depths: Readonly<Record<string, 
 }
 
 /**
- * Stores the number of search consumers. It has a hash of its own, because in the hash `gauges`, earlier versions would
- * report it as a queue.
+ * Stores the number of search consumers. It has a hash of its own, because in the hash `gauges`, it would be reported
+ * as a queue.
  */
 export async function writeConsumers(store: Store, search: number): Promise<void> {
   await setNotes(store, 'gauges:consumers', { search, observedAt: redisNowMs(store) });
