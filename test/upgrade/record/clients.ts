@@ -53,6 +53,11 @@ export async function recordClients({ commit, site: name }: Release): Promise<vo
 async function workThrough(page: Page, url: string): Promise<void> {
   const follow = (name: string) => page.getByRole('link', { name }).first().click();
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const openClient = async (name: string) => {
+    await page.goto(`${url}#view=clients`);
+    await page.getByLabel('Search clients').fill(name);
+    await follow(name);
+  };
   const choose = (...rows: string[]) =>
     page.getByLabel('Choose a client list').setInputFiles({
       name: 'book.csv',
@@ -67,18 +72,18 @@ async function workThrough(page: Page, url: string): Promise<void> {
   await choose(...staying);
   await press('Apply the update');
 
-  await page.goto(`${url}#view=clients&client=3`);
+  await openClient('Bo Broken');
   await page.getByLabel('Date of birth').fill('1970-08-23');
   await press('Save');
   await page.getByRole('heading', { name: 'Your changes' }).waitFor();
 
-  await page.goto(`${url}#view=clients&client=1`);
+  await openClient('Gala Sampleton');
   await page.getByRole('main').filter({ hasText: 'Gala Sampleton' }).waitFor();
   await page.getByLabel('Agency', { exact: true }).fill('Bayou Benefits');
   await page.getByLabel('Agency’s phone').fill('713-555-0100');
   await page.getByLabel('Your notes').fill('Quiere Oro, "sin deducible"');
   await page.getByRole('button', { name: /^Done/ }).click();
-  await page.goto(`${url}#view=clients&client=2`);
+  await openClient('Tomás Muestra');
   await page.getByLabel('Your notes').fill('Call again on Monday');
 
   await follow('Open in the plan finder');
