@@ -5,15 +5,17 @@ import { openInstance } from '../../local/instance.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { token } from '../support/planbase.ts';
-import { readExamples, runExamples, toPattern } from '../tutorial/examples.ts';
+import { readExamples } from '../tutorial/examples.ts';
+import { expectNoStaleEdit, expectShownOutput, listExamples } from '../tutorial/follow.ts';
+import { listPages } from '../tutorial/pages.ts';
 import { newCustomer } from './customer.ts';
 import { readSnippets } from './snippets.ts';
 
 const folder = makeFolder();
 
-test('the settings are those of ./dev up', async () => {
+test('the settings are those of ./dev up', () => {
   const { ports, root, secretFolder } = openInstance('dev', {});
-  const settings = await readSnippets('sh');
+  const settings = readSnippets('sh');
   expect(settings).toContain(`PLANBASE_URL=http://127.0.0.1:${ports.api}\n`);
   expect(settings).toContain(`PLANBASE_TOKEN_URL=http://127.0.0.1:${ports.issuer}/token\n`);
   expect(settings).toContain(`$(cat ${relative(root, secretFolder)}/client-secret)`);
@@ -44,16 +46,16 @@ async function listPlans(): Promise<Plan[]> {
   return lines.map((line) => JSON.parse(line));
 }
 
-test('the commands of docs/insurance/api.md print what it shows', async () => {
-  const page = (await Bun.file('docs/insurance/api.md').text())
-    .replaceAll('http://127.0.0.1:17480', customer.url)
-    .replaceAll('example.com', customer.org)
-    .replaceAll('$(./dev token)', await token({ org: customer.org }));
-  const examples = readExamples(page);
-  expect(await runExamples(examples, process.env)).toEqual({
-    code: 0,
-    outputs: examples.map((example) => expect.stringMatching(toPattern(example))),
-  });
+test.each(listPages('docs/insurance/api.md'))('the commands of %s print what it shows', async (_, page) => {
+  const ownToken = await token({ org: customer.org });
+  const read = (text: string) =>
+    readExamples(
+      text
+        .replaceAll('http://127.0.0.1:17480', customer.url)
+        .replaceAll('example.com', customer.org)
+        .replaceAll('$(./dev token)', ownToken),
+    );
+  expectNoStaleEdit(page, await expectShownOutput(listExamples(page, read), process.env));
 });
 
 test('the Python quickstart finds its plan by the patched deductible, and leaves no plan behind', async () => {

@@ -1,8 +1,10 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
 import openapiTS, { astToString } from 'openapi-typescript';
-import { readSnippets, withClient } from '../clients/snippets.ts';
+import { compiler, readSnippets, withClient } from '../clients/snippets.ts';
 import { makeFolder } from '../support/at-end.ts';
+import { expectToPass } from '../tutorial/follow.ts';
+import { listPages, readTableNames } from '../tutorial/pages.ts';
 
 const begin = `
 import createClient from 'openapi-fetch';
@@ -33,14 +35,12 @@ const planbase = connect({ url: '' });
 let result = await planbase.search({});
 const [{ source = {}, innerHits }] = result.hits;
 ${statement}`;
-const readme = await Bun.file('packages/planbase-client/README.md').text();
 const unconditional = "params: { path: { objectId: 'x' } }";
 
 /** Programs, and a part of the error that the compiler reports; without one, they are correct. */
 const programs: Readonly<Record<string, readonly [program: string, error?: string]>> = {
   portal: [await Bun.file('examples/portal/portal.ts').text()],
-  page: [await readSnippets('ts')],
-  readme: [readme.match(/(?<=^```[jt]s\n).*?(?=^```)/gms).join('')],
+  page: [readSnippets('ts')],
   attribute: [connected("search({ query: { term: { 'attributes.tier': 'Gold' } } })")],
   'typed-hits': [
     searched(`export const name: string | undefined = source.planName;
@@ -134,18 +134,7 @@ test('the types that openapi-typescript makes by default accept correct programs
   await Promise.all(
     Object.values(programs).map(([program], i) => Bun.write(files[i] ?? '', withClient(program))),
   );
-  const options = ['--noEmit', '--strict', '--skipLibCheck', '--ignoreConfig', '--types', 'bun'];
-  const modules = [
-    '--target',
-    'ESNext',
-    '--module',
-    'Preserve',
-    '--moduleResolution',
-    'bundler',
-    '--allowImportingTsExtensions',
-  ];
-  const compiler = 'node_modules/@typescript/native/bin/tsc';
-  const child = Bun.spawn(['node', compiler, ...options, ...modules, ...files], { stdout: 'pipe' });
+  const child = Bun.spawn([...compiler, ...files], { stdout: 'pipe' });
   // Further lines of an error are indented.
   const errors = (await child.stdout.text()).split(/^(?=\S)/m);
   for (const [name, [, expected]] of Object.entries(programs)) {
@@ -153,3 +142,22 @@ test('the types that openapi-typescript makes by default accept correct programs
     expect([name, found]).toEqual([name, expected === undefined ? '' : expect.stringContaining(expected)]);
   }
 });
+
+/** Returns the README's programs as one, which also uses each call and each setting that its tables name. */
+function toProgram(readme: string): string {
+  const calls = readTableNames(readme, 'Call').map((name) => `planbase.${name}`);
+  return `${readSnippets('[jt]s', readme)}
+export const calls = [${calls}];
+export const settings: (keyof Parameters<typeof connect>[0])[] = ${JSON.stringify(readTableNames(readme, 'Setting'))};`;
+}
+
+test.each(listPages('packages/planbase-client/README.md', toProgram))(
+  'the programs, calls, and settings of %s compile',
+  (_, page) =>
+    expectToPass(page, async (readme) => {
+      const file = join(folder, 'readme.ts');
+      await Bun.write(file, toProgram(readme));
+      const child = Bun.spawn([...compiler, file], { stdout: 'pipe' });
+      expect([await child.stdout.text(), await child.exited]).toEqual(['', 0]);
+    }),
+);

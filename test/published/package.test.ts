@@ -2,16 +2,16 @@ import { expect, test } from 'bun:test';
 import { join } from 'node:path';
 import { openMarkets, ProblemError } from '../../packages/planbase-quotes/index.ts';
 import { makeFolder } from '../support/at-end.ts';
+import { expectToPass } from '../tutorial/follow.ts';
+import { listPages, readCode, readTableNames } from '../tutorial/pages.ts';
 import { buildPackage, planbase } from './support.ts';
 
 const folder = makeFolder();
 await planbase(folder, ['publish', 'site', '--examples']);
 
 const runOnNode = await buildPackage(folder);
-const readme = await Bun.file('packages/planbase-quotes/README.md').text();
-const examples = [...readme.matchAll(/```[jt]s\n(.*?)```/gs)].map(([, code]) => code);
 
-test("the README's examples run, and print what it says", async () => {
+async function expectToRun(examples: string[]): Promise<void> {
   const transpiler = new Bun.Transpiler({ loader: 'ts' });
   const [quote, drugs, errors] = await Promise.all(
     examples.map((code) => runOnNode(transpiler.transformSync(code))),
@@ -21,12 +21,10 @@ test("the README's examples run, and print what it says", async () => {
   expect(quote.output).toContain('Bayou Lantern Silver 110.18 0');
   expect(drugs.output).toMatch(/^(\d+\n){3}$/);
   expect(errors.output).toMatch(/^422.*\/people\/0\/age/s);
-});
+}
 
-test("the README's examples, and the exported types, compile under strict", async () => {
-  const types = `import type { GroupQuote, GroupQuoteRequest, Markets, Problem, Quote, QuoteRequest } from 'planbase-quotes';
-    export type All = [GroupQuote, GroupQuoteRequest, Markets['date'], Problem['status'], Quote, QuoteRequest];`;
-  const files = [...examples, types].map((code, at) => [join(folder, `example-${at}.ts`), code]);
+async function expectToCompile(programs: string[]): Promise<void> {
+  const files = programs.map((code, at) => [join(folder, `example-${at}.ts`), code]);
   for (const [path, code] of files) await Bun.write(path, code);
   const options = '--ignoreConfig --noEmit --strict --module nodenext --target es2022'.split(' ');
   const tsc = 'node_modules/@typescript/native/bin/tsc';
@@ -34,7 +32,27 @@ test("the README's examples, and the exported types, compile under strict", asyn
     .nothrow()
     .quiet();
   expect([exitCode, String(stdout)]).toEqual([0, '']);
-});
+}
+
+/** Returns a program that uses each call and each option that the README's tables name, and the types of the calls. */
+const useNames = (readme: string) => `
+  import { openMarkets } from 'planbase-quotes';
+  import type { GroupQuote, GroupQuoteRequest, Markets, Plan, Problem, Quote, QuoteItem, QuoteRequest, Schemas } from 'planbase-quotes';
+  export type All = [GroupQuote, GroupQuoteRequest, Plan, Problem['status'], Quote, QuoteItem, QuoteRequest, Schemas];
+  declare const markets: Markets;
+  export const calls = [${readTableNames(readme, 'Call')}, markets.date, markets.checked, markets.credits];
+  type Options = NonNullable<Parameters<typeof openMarkets>[1]>;
+  export const options: (keyof Options)[] = ${JSON.stringify(readTableNames(readme, 'Option'))};`;
+
+test.each(listPages('packages/planbase-quotes/README.md', (readme) => readCode(readme) + useNames(readme)))(
+  'the examples of %s print what it says, and they and its tables compile under strict',
+  (_, page) =>
+    expectToPass(page, async (readme) => {
+      const examples = [...readme.matchAll(/```[jt]s\n(.*?)```/gs)].map(([, code]) => code);
+      await expectToRun(examples);
+      await expectToCompile([...examples, useNames(readme)]);
+    }),
+);
 
 test('planbase-quotes reads a plan, searches drugs, lists the markets, and gives the credits', async () => {
   const markets = await openMarkets(join(folder, 'site'));

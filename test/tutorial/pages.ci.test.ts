@@ -1,5 +1,5 @@
 /** Follows the README and the store's guides, on an instance that `INSURANCE=off ./dev up` starts for this file. */
-import { expect, test } from 'bun:test';
+import { afterAll, beforeAll, describe, expect, test } from 'bun:test';
 import { readdirSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { tryConnect } from '../../local/control.ts';
@@ -7,10 +7,12 @@ import { testElasticsearchVariable, toEndpoints } from '../../local/endpoints.ts
 import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { InstanceInUseError } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
-import { readSnippets } from '../clients/snippets.ts';
-import { atEnd, makeFolder } from '../support/at-end.ts';
+import { compiler, readSnippets } from '../clients/snippets.ts';
+import { makeFolder } from '../support/at-end.ts';
 import { patience } from '../support/patience.ts';
-import { type Example, readExamples, readProgram, runExamples, toPattern } from './examples.ts';
+import { type Example, readExamples, readProgram } from './examples.ts';
+import { expectNoStaleEdit, expectShownOutput, listExamples } from './follow.ts';
+import { readPages, storeGuides } from './pages.ts';
 
 const env = {
   ...process.env,
@@ -25,7 +27,7 @@ const instance = openInstance('test', env);
 const url = `http://127.0.0.1:${instance.ports.api}`;
 
 /** Not detached, so that the instance ends with this process, even if that is killed. */
-async function startPlanbase(): Promise<void> {
+async function startPlanbase(cleanup: AsyncDisposableStack): Promise<void> {
   const running = await tryConnect(instance.name);
   running?.close();
   if (running !== undefined) throw new InstanceInUseError(instance);
@@ -35,7 +37,7 @@ async function startPlanbase(): Promise<void> {
     env,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  atEnd(async () => {
+  cleanup.defer(async () => {
     up.kill('SIGINT');
     await up.exited;
     await remove();
@@ -52,26 +54,18 @@ async function startPlanbase(): Promise<void> {
   expect(output).toContain('Ctrl-C');
 }
 
-await startPlanbase();
-
-const readPage = async (path: string) =>
-  (await Bun.file(path).text())
+const toOwnInstance = (text: string) =>
+  text
     .replaceAll('http://127.0.0.1:17480', url)
     .replaceAll('127.0.0.1:17481', `127.0.0.1:${instance.ports.issuer}`)
     .replaceAll('.planbase/dev/secrets', instance.secretFolder);
 
-/** Stands in for the checkout, so that the files that the examples write are removed afterward. */
-const checkout = makeFolder();
-for (const name of ['dev', 'examples', 'node_modules', 'packages', 'test'])
-  symlinkSync(resolve(name), join(checkout, name));
-
-async function expectShownOutput(examples: readonly Example[]): Promise<void> {
-  const folder = makeFolder();
-  const { code, outputs } = await runExamples(examples, { ...env, TMPDIR: folder }, checkout);
-  for (const [index, example] of examples.entries())
-    expect(outputs[index], example.commands).toMatch(toPattern(example));
-  expect(code).toBe(0);
-  expect(readdirSync(folder)).toEqual([]);
+/** Returns a folder that stands in for the checkout, so that the files that the examples write are removed afterward. */
+function makeCheckout(): string {
+  const checkout = makeFolder();
+  for (const name of ['dev', 'examples', 'node_modules', 'packages', 'test'])
+    symlinkSync(resolve(name), join(checkout, name));
+  return checkout;
 }
 
 /** Debian 12's Node.js is too old for Elasticsearch's client, so this adds the option that the guide names for Bun. */
@@ -82,53 +76,74 @@ function toBunCommand(program: string): string {
   return `TOKEN=$(./dev token) node_modules/.bin/bun - <<'JS'\n${adapted}JS\n`;
 }
 
-test('the README stores, finds, and changes a plan, and runs the eight queries, as shown', async () => {
-  const examples = readExamples(await readPage('README.md'));
-  expect(examples).toHaveLength(4);
-  await expectShownOutput(examples);
-});
+/** Elasticsearch answers the guide's request for Kibana. */
+function readKibanaRequest(text: string): Example[] {
+  const [, path, body] = /^GET (\S+)\n(.*)/s.exec(readProgram(text, 'http').program);
+  const [node] = toEndpoints(instance, env).elasticsearchUrls;
+  const toTypes = `jq -c '[.hits.hits[]._source.objectType] | sort'`;
+  const commands = `curl -fsS '${node}/${path}' --json @- <<'JSON' | ${toTypes}\n${body}JSON\n`;
+  return [{ commands, output: '["membercostshare","service"]\n' }];
+}
 
-const guides = ['eight-queries', 'model', 'import', 'search', 'edit', 'reads', 'changes'];
-
-test.each(guides)('the commands of docs/store/%s.md run as shown', async (name) => {
-  const examples = readExamples(await readPage(`docs/store/${name}.md`));
-  expect(examples).not.toEqual([]);
-  await expectShownOutput(examples);
-});
-
-test('the JavaScript program of docs/store/search.md finds its plan', async () => {
-  const page = await readPage('docs/store/search.md');
-  const [loadPlans] = readExamples(page);
-  const { program } = readProgram(page, 'js');
-  await expectShownOutput([loadPlans, { commands: toBunCommand(program), output: 'Cedar Choice\n' }]);
-});
-
-test('the commands of docs/store/api.md run as shown, and its programs find a plan and change both plans', async () => {
-  await Bun.write(join(checkout, 'program.ts'), await readSnippets('ts'));
+/** The programs compile, find a plan, and change both plans. */
+function readTypedPrograms(text: string): Example[] {
+  const write = `cat > program.ts <<'TS'\n${readSnippets('ts', text)}TS\n`;
+  const compile = `${compiler.map(Bun.$.escape).join(' ')} program.ts\n`;
   const readPlans = `curl -fsS -H "Authorization: Bearer $token" "${url}/v1/plans/example.com:"{cedar,willow}`;
-  await expectShownOutput([
-    ...readExamples(await readPage('docs/store/api.md')),
-    { commands: 'node_modules/.bin/bun program.ts\n', output: 'Cedar Choice\nexample.com:cedar\n' },
+  return [
+    {
+      commands: `${write}${compile}node_modules/.bin/bun program.ts\n`,
+      output: 'Cedar Choice\nexample.com:cedar\n',
+    },
     {
       commands: `${readPlans} | jq -c '[.issuer, .planCostShares.copay]'\n`,
       output: '["Forest Health",22]\n["Forest Health",40]\n',
     },
-  ]);
-});
+  ];
+}
 
-test("Elasticsearch answers the guide's request for Kibana", async () => {
-  const [, path, body] = /^```http\nGET (\S+)\n(.*?)^```/ms.exec(
-    await readPage('docs/store/eight-queries.md'),
-  );
-  const [node] = toEndpoints(instance, env).elasticsearchUrls;
-  const headers = { 'content-type': 'application/json' };
-  const { hits } = await (await fetch(`${node}/${path}`, { method: 'POST', headers, body })).json();
-  expect(hits.hits.map((hit) => hit._source.objectType).sort()).toEqual(['membercostshare', 'service']);
-});
+/** For pages with examples in other languages: returns those as commands, which run after the page's own. */
+const readPrograms: Readonly<Record<string, (text: string) => Example[]>> = {
+  'docs/store/eight-queries.md': readKibanaRequest,
+  'docs/store/search.md': (text) => [
+    { commands: toBunCommand(readProgram(text, 'js').program), output: 'Cedar Choice\n' },
+  ],
+  'docs/store/api.md': readTypedPrograms,
+};
 
-// Last, because it ends with `./dev down`.
-test('each command of the tutorial prints what the page shows', async () => {
-  const examples = readExamples(await readPage('docs/store/tutorial.md'));
-  expect(examples.some(({ commands }) => commands.includes('./dev kill rabbitmq'))).toBe(true);
-  await expectShownOutput(examples);
+// The tutorial is last, because it ends with `./dev down`.
+const paths = ['README.md', ...storeGuides, 'docs/store/api.md', 'docs/store/tutorial.md'];
+
+// Both manuals create plans with the same IDs, so each needs an empty store.
+for (const [manual, title] of [
+  ['today', "today's manual"],
+  ['released', "the last release's manual"],
+]) {
+  const pages = paths.map((path) => ({ path, page: readPages(path)[manual] })).filter(({ page }) => page);
+  if (pages.length === 0) continue;
+  const checkout = makeCheckout();
+
+  describe(title, () => {
+    const cleanup = new AsyncDisposableStack();
+    beforeAll(() => startPlanbase(cleanup));
+    afterAll(() => cleanup.disposeAsync());
+
+    for (const { path, page } of pages) {
+      test(`the examples of ${page.title} run as shown`, async () => {
+        const read = (text: string) => [...readExamples(text), ...(readPrograms[path]?.(text) ?? [])];
+        const examples = listExamples(page, (text) => read(toOwnInstance(text)));
+        const folder = makeFolder();
+        expectNoStaleEdit(page, await expectShownOutput(examples, { ...env, TMPDIR: folder }, checkout));
+        expect(readdirSync(folder)).toEqual([]);
+      });
+    }
+  });
+}
+
+test('the examples that are read include all of the README, and the outage of the tutorial', () => {
+  const read = (path: string) => listExamples(readPages(path).today);
+  expect(read('README.md')).toHaveLength(4);
+  expect(
+    read('docs/store/tutorial.md').some(({ commands }) => commands.includes('./dev kill rabbitmq')),
+  ).toBe(true);
 });

@@ -25,16 +25,29 @@ export const followedPages = [
   'packages/planbase-quotes/README.md',
 ];
 
+/** An exception: how a user of the last release changes an example to follow a step of the changelog. */
+export interface Edit {
+  readonly replace: string;
+  readonly with: string;
+}
+
 export interface Page {
   /** The path, and for a page of the last release, its version. */
   readonly title: string;
-  readonly isReleased: boolean;
   /** What must work. In a page of the last release, the exceptions have made their edits. */
   readonly text: string;
   /** The text before those edits. */
   readonly original: string;
-  /** For each exception, the text with all edits but that one. */
-  readonly withoutEachEdit: readonly string[];
+  readonly edits: readonly Edit[];
+  /** Returns the text with all edits but one. */
+  without(edit: Edit): string;
+}
+
+export function editPage(title: string, original: string, edits: readonly Edit[]): Page {
+  const apply = (chosen: readonly Edit[]) =>
+    chosen.reduce((text, edit) => text.replaceAll(edit.replace, () => edit.with), original);
+  const without = (edit: Edit) => apply(edits.filter((other) => other !== edit));
+  return { title, text: apply(edits), original, edits, without };
 }
 
 const release = releases.at(-1);
@@ -50,36 +63,32 @@ export const readCode = (text: string): string => text.match(/^```\w+\n.*?^```$/
 
 /** Returns the names in the first column of the table whose header begins with this cell, such as `plans.get`. */
 export function readTableNames(text: string, header: string): string[] {
-  const table = text.split(/^(?=\| )(?<!\|\n)/m).find((part) => part.startsWith(`| ${header} |`)) ?? '';
-  const firstCells = table.split('\n\n')[0].match(/^\| [^|]+/gm) ?? [];
-  const names = firstCells.flatMap((cell) => cell.match(/(?<=[ ]`)[\w.]+(?=[(`])/g) ?? []);
+  const table = new RegExp(`^\\| ${header} \\|.*\n(\\|.*\n)+`, 'm').exec(text)?.[0] ?? '';
+  const firstCells = table.match(/^\| [^|]+/gm) ?? [];
+  const names = firstCells.flatMap((cell) => cell.match(/(?<= `)[\w.]+(?=[(`])/g) ?? []);
   if (names.length === 0) throw new Error(`The page has no table "${header}" with names.`);
   return names;
 }
 
 /**
- * Returns today's page and the last release's. The second is left out if following it would only repeat the first.
+ * Returns today's page and the last release's. Either is missing if its manual has no such page, and the second also if
+ * following it would only repeat the first.
  *
  * @param pick returns the part of a page that the test uses
  */
-export function readPages(path: string, pick: (text: string) => string = readCode): Page[] {
+export function readPages(path: string, pick = readCode): { today?: Page; released?: Page } {
   if (!followedPages.includes(path)) throw new Error(`Add ${path} to followedPages.`);
-  const today = existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+  const today = existsSync(path) ? editPage(path, readFileSync(path, 'utf8'), []) : undefined;
   const original = readReleasedPage(path);
-  if (today === undefined && original === undefined) throw new Error(`No manual has the page ${path}.`);
-  const pages: Page[] = [];
-  if (today !== undefined)
-    pages.push({ title: path, isReleased: false, text: today, original: today, withoutEachEdit: [] });
-  if (original === undefined) return pages;
-
+  if (original === undefined) {
+    if (today === undefined) throw new Error(`No manual has the page ${path}.`);
+    return { today };
+  }
   const edits = listExceptions('examples').filter(({ page }) => page === path);
-  if (edits.length === 0 && today !== undefined && pick(today) === pick(original)) return pages;
-  const apply = (chosen: typeof edits) =>
-    chosen.reduce((text, edit) => text.replaceAll(edit.replace, () => edit.with), original);
-  const withoutEachEdit = edits.map((edit) => apply(edits.filter((other) => other !== edit)));
-  const title = `${path} of ${release.name}`;
-  return [...pages, { title, isReleased: true, text: apply(edits), original, withoutEachEdit }];
+  if (edits.length === 0 && today !== undefined && pick(today.text) === pick(original)) return { today };
+  return { ...(today && { today }), released: editPage(`${path} of ${release.name}`, original, edits) };
 }
 
-/** Returns rows for `test.each`, whose `%s` is the page's title. */
-export const toRows = (pages: readonly Page[]): [string, Page][] => pages.map((page) => [page.title, page]);
+/** Returns the same pages as rows for `test.each`, whose `%s` is the page's title. */
+export const listPages = (path: string, pick = readCode): [string, Page][] =>
+  Object.values(readPages(path, pick)).map((page) => [page.title, page]);

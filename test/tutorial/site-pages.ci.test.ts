@@ -11,7 +11,9 @@ import { makeFolder } from '../support/at-end.ts';
 import { freePort } from '../support/redis.ts';
 import { until } from '../support/until.ts';
 import { toDayVariables } from '../support/usual-day.ts';
-import { type Example, readExamples, runExamples, toPattern } from './examples.ts';
+import type { Example } from './examples.ts';
+import { expectNoStaleEdit, expectShownOutput, hasEditedCommands, listExamples } from './follow.ts';
+import { type Edit, listPages, type Page } from './pages.ts';
 
 const cms = await startCms();
 for (const year of [2026, 2027]) cms.serve(year, { TX: { 11111: 400, 22222: 450 } });
@@ -37,20 +39,14 @@ exec '${resolve('dev')}' "$@"
   return { folder, port };
 }
 
-async function expectShownOutput(folder: string, example: Example): Promise<void> {
-  const commands = `cd '${folder}'\n${example.commands}`;
-  const { code, outputs } = await runExamples([{ ...example, commands }], env);
-  expect(outputs[0], example.commands).toMatch(toPattern(example));
-  expect(code, outputs[0]).toBe(0);
-}
-
-/** Runs commands whose last one serves a folder until Ctrl-C, and returns its page. */
+/** Runs commands whose last one serves a folder until Ctrl-C, and returns its page, or '' if they end instead. */
 async function readServed(folder: string, port: number, { commands }: Example): Promise<string> {
   const script = commands.replace(/^.*--serve/m, 'exec $&');
   const server = Bun.spawn(['bash', '-ec', script], { cwd: folder, env, stdout: 'ignore' });
   try {
     let page = '';
     await until('the site is served', 60_000, async () => {
+      if (server.exitCode !== null) return true;
       page = await (await fetch(`http://127.0.0.1:${port}/`)).text();
       return true;
     });
@@ -62,13 +58,21 @@ async function readServed(folder: string, port: number, { commands }: Example): 
 }
 
 /** Runs each `sh` block of a page in a new checkout. Returns that, and the start page of the site that it has served. */
-async function follow(path: string) {
+async function follow(page: Page) {
   const { folder, port } = makeCheckout();
+  const needed: Edit[] = [];
   let served = '';
-  for (const example of readExamples(await Bun.file(path).text())) {
-    if (example.commands.includes('--serve')) served = await readServed(folder, port, example);
-    else await expectShownOutput(folder, example);
+  for (const example of listExamples(page)) {
+    if (!example.commands.includes('--serve')) {
+      needed.push(...(await expectShownOutput([example], env, folder)));
+      continue;
+    }
+    if (hasEditedCommands(example) && (await readServed(folder, port, example.original)) === '')
+      needed.push(...example.edits);
+    served = await readServed(folder, port, example);
+    expect(served, example.commands).not.toBe('');
   }
+  expectNoStaleEdit(page, needed);
   return { folder, served };
 }
 
@@ -77,48 +81,48 @@ async function listMarkets(folder: string): Promise<string[]> {
   return items.map(({ state, planYear }) => `${state} ${planYear}`);
 }
 
-test("the tutorial serves a site under the agency's name, and cleans up", async () => {
-  const { folder, served } = await follow('docs/site/tutorial.md');
-  expect(served).toContain('Bayou Health Help');
-  expect(readdirSync(folder).sort()).toEqual(['dev', 'examples']);
-});
+test.each(listPages('docs/site/tutorial.md'))(
+  "%s serves a site under the agency's name, and cleans up",
+  async (_, page) => {
+    const { folder, served } = await follow(page);
+    expect(served).toContain('Bayou Health Help');
+    expect(readdirSync(folder).sort()).toEqual(['dev', 'examples']);
+  },
+);
 
-test('the guide to publishing fetches two years', async () => {
-  const { folder } = await follow('docs/site/publish.md');
+test.each(listPages('docs/site/publish.md'))('%s fetches two years', async (_, page) => {
+  const { folder } = await follow(page);
   expect((await listMarkets(folder)).sort()).toEqual(['TX 2026', 'TX 2027']);
 });
 
-test('the guide to updates keeps the fetched year', async () => {
-  const { folder } = await follow('docs/site/update.md');
+test.each(listPages('docs/site/update.md'))('%s keeps the fetched year', async (_, page) => {
+  const { folder } = await follow(page);
   expect(await listMarkets(folder)).toContain('TX 2027');
 });
 
-test("the guide to the finder configures the agency's link", async () => {
-  const { served } = await follow('docs/site/finder.md');
+test.each(listPages('docs/site/finder.md'))("%s configures the agency's link", async (_, page) => {
+  const { served } = await follow(page);
   expect(served).toContain('https://bayou.example/enroll');
 });
 
-test.each([
-  ['renew', 'renewals.xlsx'],
-  ['employers', 'ichra.xlsx'],
-])("the brokers' page %s writes %s", async (name, workbook) => {
-  const { folder } = await follow(`docs/brokers/${name}.md`);
-  expect(existsSync(join(folder, workbook))).toBe(true);
-});
+for (const [path, file] of [
+  ['docs/brokers/renew.md', 'renewals.xlsx'],
+  ['docs/brokers/employers.md', 'ichra.xlsx'],
+  ['docs/site/quote-api.md', 'household.json'],
+]) {
+  test.each(listPages(path))(`%s prints what it shows, and writes ${file}`, async (_, page) => {
+    const { folder } = await follow(page);
+    expect(existsSync(join(folder, file))).toBe(true);
+  });
+}
 
-test('the front page of quotes prints the quote that it shows', async () => {
-  const examples = readExamples(await Bun.file('insurance/README.md').text());
-  expect(examples).toHaveLength(1);
-  await expectShownOutput(makeCheckout().folder, examples[0]);
-});
-
-test('the guide to quotes prints what it shows', async () => {
-  const { folder } = await follow('docs/site/quote-api.md');
-  expect(existsSync(join(folder, 'household.json'))).toBe(true);
+test.each(listPages('insurance/README.md'))('%s prints the quote that it shows', async (_, page) => {
+  expect(listExamples(page)).toHaveLength(1);
+  await follow(page);
 });
 
 const { folder } = makeCheckout();
-await expectShownOutput(folder, { commands: './dev publish site --examples\n', output: '…' });
+await expectShownOutput([{ commands: './dev publish site --examples\n', output: '…' }], env, folder);
 const markets = await openMarkets(join(folder, 'site'));
 const plansPage = await Bun.file('docs/rules/plans.md').text();
 const annotated = JSONC.parse(/^```jsonc\n(.*?)^```/ms.exec(plansPage)?.[1] ?? '');
@@ -126,10 +130,8 @@ const stored = await markets.plan(annotated.objectId);
 
 test('the annotated plan is valid, and a part of an example plan', async () => {
   writeFileSync(join(folder, 'plan.json'), JSON.stringify(annotated));
-  await expectShownOutput(folder, {
-    commands: './dev publish annotated plan.json\n',
-    output: '…TX 2027: 1 plan variant…',
-  });
+  const publish = { commands: './dev publish annotated plan.json\n', output: '…TX 2027: 1 plan variant…' };
+  await expectShownOutput([publish], env, folder);
   const codes = annotated.benefits.map(({ code }) => code);
   const benefits = codes.map((code) => stored.benefits.find((benefit) => benefit.code === code));
   const [{ counties }] = annotated.premiums;
