@@ -31,8 +31,8 @@ interface Written {
   readonly below: readonly string[];
 }
 
-async function write(): Promise<Written> {
-  const plan = newPlan();
+async function write(more = {}): Promise<Written> {
+  const plan = { ...newPlan(), ...more };
   expect((await planbase.create(plan)).status).toBe(201);
   await planbase.untilState(plan, 'searchable');
   const [first] = plan.linkedPlanServices;
@@ -43,6 +43,14 @@ async function write(): Promise<Written> {
 }
 
 const put = (document: Document) => writeDocument(names.plans, document);
+
+/** Gives a plan's custom field the forms that the index may still hold, but that no search reads. */
+async function addUnusedForms(id: string): Promise<void> {
+  const document = await readDocument(names.plans, id, id);
+  const [entry, ...others] = document.source.entries;
+  const entries = [{ ...entry, keyword: ['2 "West'], lacks: ['number', 'date', 'magnitude'] }, ...others];
+  await put({ ...document, source: { ...document.source, entries } });
+}
 
 /** Changes a plan without its documents, as if its announcement was lost, and returns its revision. */
 async function changeUnseen(method: 'PUT' | 'DELETE', id: string, body?: unknown): Promise<string> {
@@ -143,9 +151,10 @@ beforeAll(async () => {
   const written = await Promise.all(
     Object.entries(corruptions).map(async ([name, corrupt]) => [name, corrupt, await write()] as const),
   );
-  bystander = await write();
+  bystander = await write({ custom: { region: 'West' } });
   await planbase.untilAtRest();
   await roles['search-consumer'].stop();
+  await addUnusedForms(bystander.id);
   for (const [name, corrupt, plan] of written) expected.set(name, await corrupt(plan));
   [{ findings: found }, printed] = await Promise.all([planbase.audit(), planbase.run('audit')]);
   await planbase.replace('search-consumer');

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type PlanDocument, planDocuments } from '../../es/documents.ts';
+import { withoutUnusedForms } from '../../es/entries.ts';
 import type { Stored } from '../../es/stored-documents.ts';
 import { inGroups } from '../../lib/groups.ts';
 import type { Store } from '../../store/connection.ts';
@@ -76,5 +77,6 @@ function findKind(
   if (found.version < Number(revision)) return 'stale';
   if (found.version > Number(revision)) return 'ahead';
   // Check the routing, too: a read by ID also finds another plan's document with that ID on the same shard.
-  return found.routing === plan && isDeepStrictEqual(found.source, document.source) ? undefined : 'differs';
+  if (found.routing !== plan) return 'differs';
+  return isDeepStrictEqual(withoutUnusedForms(found.source), document.source) ? undefined : 'differs';
 }
