@@ -32,8 +32,9 @@ export function listOccurring(
 export function splitBool(bool: Schemas['BoolClause'], at: string) {
   const required = [...listOccurring(bool, 'must', at), ...listOccurring(bool, 'filter', at)];
   const choices = listOccurring(bool, 'should', at);
-  const hasOnlyChoices = required.length === 0 && choices.length > 0;
-  const minChoices = Math.max(bool.minimum_should_match ?? 0, hasOnlyChoices ? 1 : 0);
+  const { minimum_should_match: given = 0 } = bool;
+  // Elasticsearch ignores the minimum of a `bool` that has no clauses, or only `must_not`.
+  const minChoices = required.length > 0 ? given : choices.length > 0 ? Math.max(given, 1) : 0;
   return { required, choices, minChoices, excluded: listOccurring(bool, 'must_not', at) };
 }
 
