@@ -316,15 +316,12 @@ test.each([
   ['prior approval', ['benefits.custom.*', 'state'], hasMassage],
   ['2026-01-01T10:00:00Z', ['planName', 'benefits.custom.*'], hasMassage],
   ['prior approval', ['benefits.custom.*'], across('referral', ['benefits.custom.*'])],
-])(
-  'cross_fields for %p in %j is accepted beside a filter on benefits, as in 1.6.0',
-  (query, fields, filter) => {
-    for (const operator of ['and', 'or']) {
-      const must = { multi_match: { ...across(query, fields).multi_match, operator } };
-      expect(compile({ query: { bool: { must, filter } } }).faults).toBeUndefined();
-    }
-  },
-);
+])('cross_fields for %p in %j is accepted beside a filter on benefits', (query, fields, filter) => {
+  for (const operator of ['and', 'or']) {
+    const must = { multi_match: { ...across(query, fields).multi_match, operator } };
+    expect(compile({ query: { bool: { must, filter } } }).faults).toBeUndefined();
+  }
+});
 
 test('a cross_fields filter that is too large for Elasticsearch is tried within one custom field', () => {
   const body = { query: { bool: { filter: across('prior approval', ['custom.*']) } } };
@@ -339,3 +336,14 @@ test('cross_fields searches a whole timestamp only in custom.*, so that no other
   // The second text has the same form, but is no timestamp.
   expect(countNameClauses('2026-01-01 10:00:00')).toBe(countNameClauses('2026-13-01 10:00:00'));
 });
+
+test.each(['planName', 'issuer', 'custom.region'])(
+  'an invalid highlight option of %s is refused',
+  (field) => {
+    const listPointers = (highlight) => compile({ highlight }).faults.map(({ pointer }) => pointer);
+    expect(listPointers({ fields: { [field]: {} }, pre_tags: ['['] })).toEqual(['/highlight']);
+    expect(listPointers({ fields: { [field]: { fragment_size: -1 } } })).toEqual([
+      `/highlight/fields/${field}/fragment_size`,
+    ]);
+  },
+);
