@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'bun:test';
 import { mappingHash } from '../../src/es/generation.ts';
 import { readRebuild, requestRebuild } from '../../src/store/indexing/rebuild.ts';
-import { atEnd, makeFolder } from '../support/at-end.ts';
+import { atEnd } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
 import { failAliasChanges } from '../support/elasticsearch-proxy.ts';
 import { newPlan, waitMs } from '../support/own-planbase.ts';
@@ -10,10 +10,8 @@ import { patience } from '../support/patience.ts';
 import { call, indexingState, until } from '../support/planbase.ts';
 import { launchRole } from '../support/role.ts';
 import { openStack } from '../support/stack.ts';
-import { isInClone, unpackService } from './unpack-service.ts';
+import { copyWithField } from './other-version.ts';
 
-/** 1.4.0, whose index lacks `ehbShare`. */
-const commit = '7ae2c6ea';
 /** Without a relay, the consumers claim new plans. Anti-entropy's regular check never comes. */
 const stack = await openStack({
   OUTDATED_INDEX: 'rebuild',
@@ -28,10 +26,10 @@ const [{ url: base }, firstConsumer] = await Promise.all([
   stack.start('api'),
   stack.start('search-consumer'),
 ]);
-const released = makeFolder();
+const otherVersion = copyWithField({ hasOwnMarker: true });
 
 async function createSearchable(): Promise<void> {
-  const body = { ...newPlan(), ehbShare: 0.9 };
+  const body = newPlan();
   expect((await call('POST', '/v1/plans', { base, body })).status).toBe(201);
   await until(
     'the plan is searchable',
@@ -40,8 +38,7 @@ async function createSearchable(): Promise<void> {
   );
 }
 
-const countByNewField = () =>
-  call('POST', '/v1/elastic/plans/_count', { base, body: { query: { exists: { field: 'ehbShare' } } } });
+const countPlans = () => call('GET', '/v1/elastic/plans/_count', { base });
 
 /** A consumer that watches another version's rebuild sends `WATCH` once a second, and gives up on it after ten. */
 async function untilWatchedLongEnough(): Promise<void> {
@@ -54,31 +51,30 @@ async function untilWatchedLongEnough(): Promise<void> {
   );
 }
 
-function launchFormer(env = {}) {
-  const former = launchRole('search-consumer', { ...stack.settings, ...env }, released);
-  atEnd(former.stop);
-  return former;
+function launchOther(env = {}) {
+  const other = launchRole('search-consumer', { ...stack.settings, ...env }, otherVersion);
+  atEnd(other.stop);
+  return other;
 }
 
-describe.skipIf(!isInClone(commit))("another version's rebuild", () => {
+describe("another version's rebuild", () => {
   let consumer = firstConsumer;
   let rebuildId = '';
 
   test('goes on while a consumer of that version is alive', async () => {
-    await unpackService(commit, released);
     await createSearchable();
-    const former = launchFormer({ ELASTICSEARCH_URLS: failAliasChanges().url });
+    const other = launchOther({ ELASTICSEARCH_URLS: failAliasChanges().url });
     await until('the rebuild has begun', waitMs, async () => (await readRebuild(store))?.begun === true);
     rebuildId = (await readRebuild(store)).id;
     await createSearchable();
     await untilWatchedLongEnough();
     expect(await readRebuild(store, rebuildId)).toMatchObject({ runs: true, outcome: undefined });
     await consumer.stop();
-    await former.stop();
+    await other.stop();
   });
 
-  test('leaves a plan without the newer fields, which doctor reports', async () => {
-    expect((await countByNewField()).status).toBe(503);
+  test('leaves a plan without the marker, which doctor reports', async () => {
+    expect((await countPlans()).status).toBe(503);
     const { lines } = await runCommand(['doctor'], stack.settings);
     expect(lines.join(' ')).toContain('An earlier version of Planbase has indexed');
   });
@@ -90,18 +86,22 @@ describe.skipIf(!isInClone(commit))("another version's rebuild", () => {
     await createSearchable();
   });
 
-  test('needs no operator and no further rebuild to repair the plan that lacks the newer fields', async () => {
-    await until('the new field can be searched', waitMs, async () => (await countByNewField()).ok);
-    expect(await (await countByNewField()).json()).toMatchObject({ count: 3 });
+  test('needs no operator and no further rebuild to repair the plan that lacks the marker', async () => {
+    await until('searches are answered', waitMs, async () => (await countPlans()).ok);
+    expect(await (await countPlans()).json()).toMatchObject({ count: 3 });
     expect(await store.redis.zcard(stack.names.key('rebuilds'))).toBe(1);
   });
 
   test("makes way for this version's rebuild, even if it never began", async () => {
     await consumer.stop();
     const ownIndex = await stack.index();
-    const former = launchFormer();
-    await until('the index is that of 1.4.0', waitMs, async () => (await stack.index()) !== ownIndex);
-    await former.stop();
+    const other = launchOther();
+    await until(
+      'the index is that of the other version',
+      waitMs,
+      async () => (await stack.index()) !== ownIndex,
+    );
+    await other.stop();
     const { id } = await requestRebuild(store, 'another mapping', 'test');
     await stack.start('search-consumer');
     expect(await readRebuild(store, id)).toMatchObject({ outcome: 'abandoned' });
