@@ -12,9 +12,6 @@ const afterComma = certainThousandsComma.source.slice(1);
  *
  * `joined` is for the search box, and adds consecutive words as one: "BlueCross" and "Blue Cross" both become `blue`,
  * `bluecross` and `cross`.
- *
- * After a rollback, the local Elasticsearch of 1.3.0 must open the index. So use only the filters and options that its
- * `Analysis.java` implements.
  */
 export const analysis = {
   char_filter: {

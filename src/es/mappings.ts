@@ -69,11 +69,8 @@ function toMapping(hash: string, fields: Fields): GenerationMapping {
     difference: own ? '' : findDifference(fields),
     selectFields({ source }) {
       if (own) return source;
-      const relation = source[joinField];
-      if (
-        !relations.has(typeof relation === 'object' && 'name' in relation ? relation.name : String(relation))
-      )
-        return undefined;
+      const { name = source[joinField] } = Object(source[joinField]);
+      if (!relations.has(name)) return undefined;
       return Object.fromEntries(Object.entries(source).filter(([field]) => Object.hasOwn(fields, field)));
     },
   };

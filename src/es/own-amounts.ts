@@ -19,10 +19,6 @@ const copies = tree.children
       .map((field) => ({ relation, field, path: `${property}.${field}`, name: `${property}_${field}` })),
   );
 
-/**
- * Before 1.6.0, these fields had only doc values. So a query may use them only if all plans have the field group
- * `entryForms` (see `indexed-fields.ts`).
- */
 export const ownAmountsMapping = Object.fromEntries(
   copies.map(({ name }) => [name, { type: 'double' } as const]),
 );

@@ -59,7 +59,7 @@ export async function readHits<Source>(
     ...withoutFirstRound,
   };
   const send = (each: SearchRequest) => sendWithFallbacks<Source>(search, each, searcher);
-  const answer = await mapSearchErrors(needsOnlyPlanHits ? sendForPlanHits(search, sent, send) : send(sent));
+  const answer = await mapSearchErrors(needsOnlyPlanHits ? sendForPlanHits(sent, send) : send(sent));
   if (answer.timed_out) throw new Failure('unavailable', 'The search took too long. Try again.');
   const { hits, total } = answer.hits;
   return {

@@ -1,7 +1,7 @@
 /**
- * Where a plan is sold. The index has no rates: `insurance/markets/` calculates with those. Indices of earlier versions
- * have one nested document for each rating area, and ZIP codes after a county's slash (see `placesMapping`); the
- * queries here work on them, too.
+ * Where a plan is sold. The index has no rates: `insurance/markets/` calculates with those. Quotes also read an
+ * index that is waiting for its rebuild. Such an index may have one nested document for each rating area, and ZIP codes
+ * after a county's slash (see `placesMapping`), so the queries here work on that form, too.
  */
 import type { Plan } from '../plan/types.ts';
 import type { Query } from './client.ts';
@@ -27,7 +27,7 @@ export function withPartialCounties(plan: Plan): Plan {
   return { ...plan, ...(premiums && { premiums }) };
 }
 
-// `ignore_unmapped` is set because an earlier version's index may lack `premiums` until it is rebuilt.
+// `ignore_unmapped` is set because another version's index may lack `premiums` until it is rebuilt.
 const nested = (query: Query): Query => ({ nested: { path: 'premiums', query, ignore_unmapped: true } });
 const partOf = (county: string): Query => ({ prefix: { 'premiums.places': `${county}/` } });
 

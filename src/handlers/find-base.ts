@@ -39,7 +39,7 @@ export async function findBase(
   return refuse(`Revision ${revision} replaced revision ${base}, which has been erased or lost.`);
 }
 
-/** Versions up to 1.1.0 did not record `base`, so this takes the next older revision, unless it detects a gap. */
+/** For stored revisions without `base`, this takes the next older revision, unless it detects a gap. */
 async function searchBase(
   context: Context,
   owner: Caller,

@@ -14,7 +14,7 @@ function describeChange(headers: ChangeRequest['headers'], refusal?: string) {
   return toChange(context, request, parsePreferences(undefined), { delete: true });
 }
 
-test('an idempotency key belongs to its caller and plan, in the form that earlier versions have stored', () => {
+test('an idempotency key belongs to its caller and plan, in the form that Redis stores', () => {
   expect(describeChange({ 'idempotency-key': 'k', 'if-match': '"1"' }).idempotency).toEqual({
     key: sha256('["i","s","o","k","p",false]'),
     fingerprint: sha256('{"ifMatch":["1"],"delete":true}'),

@@ -160,7 +160,7 @@ test('the new child finds its plan, and is a hit only if a search asks for it', 
   ];
   for (const query of [...asking, { ids: { values: [rider.objectId] } }])
     expect(await findHits(query)).toMatchObject([{ relation: 'rider', source: { monthlyFee: 15 } }]);
-  // Released clients do not know its relation.
+  // Existing clients do not know its relation.
   const all = { term: { planId: own.objectId } };
   for (const query of [all, { bool: { should: [all, { term: { relation: 'benefit' } }] } }]) {
     const relations = (await findHits(query)).map(({ relation }) => relation);

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { findPlans } from '../../src/es/lists/plans.ts';
-import { closePointInTime, openPointInTime, searchDocuments } from '../../src/es/search-documents.ts';
+import { searchDocuments } from '../../src/es/search-documents.ts';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
 import { compileSearch } from '../../src/handlers/search/request.ts';
 import { toHit } from '../../src/handlers/search/results.ts';
@@ -15,12 +15,13 @@ const plans = Array.from({ length: 60 }, (_, at) => ({
   ...makeObject(random, random.pick(orgs), `x:${at}:2026`),
   planName: `Niño "Gold" \\ 🌳 ${at % 7}`,
 }));
-const { joining: withDocuments, withPlanHits } = await openIndex(plans, 2);
+const { joining: search } = await openIndex(plans, 2);
+const [withDocuments, withPlanHits] = [{ needsOnlyPlanHits: false }, {}];
 
-async function find(search, body) {
+async function find(reading, body) {
   const compilation = new Compilation({ all: true });
   const request = compileSearch(compilation, body, timeoutMs, true);
-  const { hits } = await searchDocuments(search, request, undefined, signal);
+  const { hits } = await searchDocuments(search, { ...request, ...reading }, undefined, signal);
   const { sort = [], _source: source } = body;
   const options = { sorts: sort.length, source, inner: compilation.inner, hasOrgs: true };
   return {
@@ -60,21 +61,6 @@ test.each([
   expect(await find(withPlanHits, body)).toEqual({ hits, readsDocuments: false });
 });
 
-test('a page without documents continues one that has read them, as during an upgrade', async () => {
-  const request = compileSearch(new Compilation({ all: true }), { query: hasCostShare }, timeoutMs, true);
-  const pointInTime = await openPointInTime(withDocuments, timeoutMs);
-  const readPage = async (search, after?) => {
-    const page = { pointInTime, after, expiresAtMs: Date.now() + timeoutMs };
-    const { hits } = await searchDocuments(search, request, page, signal);
-    return hits.hits.map(({ _id, sort }) => ({ _id, sort }));
-  };
-  const after = (await readPage(withDocuments)).at(-1).sort;
-  const second = await readPage(withPlanHits, after);
-  expect(second).toHaveLength(10);
-  expect(second).toEqual(await readPage(withDocuments, after));
-  await closePointInTime(withDocuments, pointInTime);
-});
-
 test('random searches have the same hits with and without documents', async () => {
   const planIds = plans.map(({ objectId }) => objectId);
   for (let count = 0; count < 100; count++) {
@@ -93,18 +79,21 @@ test.each([
 });
 
 test.each(['objectId', '-planName', 'relevance'])(
-  'a list sorted by %s is the same from planHit as from whole documents',
+  'a list sorted by %s has the stored values',
   async (order) => {
     const bounds = { limit: 5, timeoutMs, signal };
-    const list = (search) => findPlans(search, { q: 'visit' }, order, bounds, { total: true, facets: [] });
-    const expected = await list(withDocuments);
-    expect(expected.items).toHaveLength(5);
-    expect(await list(withPlanHits)).toEqual(expected);
+    const { items } = await findPlans(search, { q: 'visit' }, order, bounds, { total: true, facets: [] });
+    expect(items).toHaveLength(5);
+    for (const item of items) {
+      const { planName, planType, _org } = plans.find(({ objectId }) => objectId === item.objectId);
+      expect(item).toMatchObject({ planName, planType, _org });
+    }
   },
 );
 
 test.each([
   ['that can find children', { query: { match_all: {} } }],
+  ['with an empty bool, which matches everything', { query: { bool: { minimum_should_match: 1 } } }],
   ['for a long text', { query: isPlan, _source: ['notes'] }],
 ])('a search %s reads whole documents without trying planHit', async (_, body) => {
   const request = compileSearch(new Compilation({ all: true }), body, timeoutMs, true);
@@ -114,7 +103,7 @@ test.each([
 
 test("a plan's hit has its cost shares as they are stored", async () => {
   const request = compileSearch(new Compilation({ all: true }), { query: isPlan, size: 1 }, timeoutMs, true);
-  const [hit] = (await searchDocuments(withPlanHits, request, undefined, signal)).hits.hits;
+  const [hit] = (await searchDocuments(search, request, undefined, signal)).hits.hits;
   expect(hit._source.planCostShares).toEqual(
     plans.find(({ objectId }) => objectId === hit._id).planCostShares,
   );

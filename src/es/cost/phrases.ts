@@ -21,8 +21,8 @@ const countForms = (part: string): number =>
 
 function splitWords(text: string): string[] {
   if (/^[a-z\d ]*$/i.test(text)) return text.split(' ');
-  // Replace hyphens as the character filter `hyphens` in `analysis.ts` does. "2,500" counts as two parts, which it has
-  // in an index of 1.3.0.
+  // Replace hyphens as the character filter `hyphens` in `analysis.ts` does. "2,500" counts as two parts,
+  // although the analyzer makes it one, which errs on the safe side.
   const marked = text.replaceAll(/(?<=\p{L})[-\u2010\u2011](?=\p{L})/gu, '_');
   // Unlike the segmenter, the tokenizer has no dictionary for Chinese and Japanese.
   const spaced = marked.replaceAll(/[\p{Script=Han}\p{Script=Hiragana}]/gu, ' $& ');

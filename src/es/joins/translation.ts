@@ -38,15 +38,10 @@ export class Translation {
   /** Whether the result is right only for plans in which no code repeats. */
   needsUniqueCodes = false;
   readonly #org: FieldValue | undefined;
-  readonly #hasAmounts: () => boolean;
 
-  /**
-   * @param org the organization to which the enclosing query restricts the plans, if any
-   * @param hasAmounts tells whether queries can read the copies of `own-amounts.ts`
-   */
-  constructor(org: FieldValue | undefined, hasAmounts: () => boolean) {
+  /** @param org the organization to which the enclosing query restricts the plans, if any */
+  constructor(org: FieldValue | undefined) {
     this.#org = org;
-    this.#hasAmounts = hasAmounts;
   }
 
   /** Matches plans in which some object of the relation `parent` matches the join. */
@@ -113,9 +108,7 @@ export class Translation {
   #ofCondition(subject: Subject, condition: Condition): Query | undefined {
     const { field, bounds } = condition;
     const copy = subject.code === undefined ? findOwnAmountOf(subject.relation, field) : undefined;
-    return bounds && copy && this.#hasAmounts()
-      ? { range: { [copy]: bounds } }
-      : ofCondition(subject, condition);
+    return bounds && copy ? { range: { [copy]: bounds } } : ofCondition(subject, condition);
   }
 }
 

@@ -16,7 +16,6 @@ import { movedPart, visiblePart } from './step-names.ts';
 /** The organization to which the search restricts its plans, if any. */
 type Org = FieldValue | undefined;
 
-/** Rewrites a search for an index in which every plan has its copies. */
 export function useCopies(request: estypes.SearchRequest): estypes.SearchRequest {
   const org = readOrg(request.query);
   const aggs = request.aggs && mapValues(request.aggs, (each) => rewriteAggregation(each, org));

@@ -91,7 +91,7 @@ const highlight = {
 };
 
 /**
- * Matches parents of documents that match. `ignore_unmapped` is set because an earlier version's index may lack the
+ * Matches parents of documents that match. `ignore_unmapped` is set because another version's empty index may lack the
  * child type until it is rebuilt.
  */
 export function hasChild(

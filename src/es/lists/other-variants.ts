@@ -6,7 +6,7 @@ import { listAttributes } from '../documents.ts';
 /**
  * CMS, the agency behind HealthCare.gov, can publish a plan in several versions, called variants. The standard variant
  * (01) is sold on the exchange. This matches the others: the one sold off the exchange (00), and those with reduced
- * cost sharing (02 to 06). Plans of earlier imports have the two digits only at the end of `hiosPlanId`.
+ * cost sharing (02 to 06). Some stored plans have the two digits only at the end of `hiosPlanId`.
  */
 const pattern = /^(variant:|hiosPlanId:.*-)0[02-6]$/s;
 

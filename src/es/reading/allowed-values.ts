@@ -13,7 +13,7 @@ import {
 } from './phrase.ts';
 
 /**
- * The contract's `maxItems` in `PhraseConditions`, which released clients enforce. Only `issuer` may have more values.
+ * The contract's `maxItems` in `PhraseConditions`. Only `issuer` may have more values.
  */
 const maxValues = 32;
 

@@ -1,6 +1,6 @@
 /**
- * Other ways to write a text, for the names that the analyzer in `analysis.ts` would miss. Another token filter cannot
- * do this: after a rollback, the local Elasticsearch of 1.3.0 could not open an index that uses one.
+ * Other ways to write a text, for the names that the analyzer in `analysis.ts` would miss. They are added to a search, so
+ * a new rule needs no rebuild of the index.
  */
 import { certainThousandsComma } from '../commas.ts';
 

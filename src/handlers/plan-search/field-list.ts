@@ -29,10 +29,7 @@ const fixedFields = [...fixedPaths]
 
 const wholeMapPaths = [...mapPaths, attributesMap].filter((path) => isWholePath(`${path}.NAME`));
 
-/**
- * Returns the selected fields of the contract, and then those of the organization. Every plan must have been indexed by
- * 1.6.0 or later (see `entryForms` in `es/indexed-fields.ts`). Throws `Failure`.
- */
+/** Returns the selected fields of the contract, and then those of the organization. Throws `Failure`. */
 export async function listSearchableFields(
   search: Search,
   org: string | undefined,

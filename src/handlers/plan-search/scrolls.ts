@@ -16,19 +16,13 @@ import { toRefusal } from './respond.ts';
 import { type Searched, type Written, writeResult } from './response.ts';
 import { findIn, readDurationMs, type Snapshot, seal, withNewSnapshot } from './snapshots.ts';
 
-/**
- * The content of a scroll's ID. During an upgrade, 1.6.0 may serve any page. It knows only `body` of these properties,
- * and copies the others into the next ID unchanged.
- */
+/** The content of a scroll's ID. During an upgrade, a process of the neighboring release may serve any page. */
 interface Scroll extends Snapshot {
   /** The scroll's search. */
   readonly body?: JsonObject;
-  /**
-   * A hash of the position in the scroll's first ID. An ID is the first if its own position has this hash. A boolean
-   * would not work, because 1.6.0 would copy it into the second ID.
-   */
+  /** A hash of the position in the scroll's first ID. An ID is the first if its own position has this hash. */
   readonly firstPosition?: string;
-  /** The number of hits before this position. It is too low if 1.6.0 has served some of them. */
+  /** The number of hits before this position. */
   readonly servedHits?: number;
   /** Present once the last hit has been served, so that the final, empty page needs no snapshot. */
   readonly end?: { readonly total: RawHits['total']; readonly shards: number };

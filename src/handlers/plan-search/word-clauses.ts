@@ -260,8 +260,8 @@ function searchAcross(
   const splits = hasSeveralTexts && (needsSeveral || singleWords.length * texts.length <= maxScoringClauses);
   if (!splits) return bestOf(searchEach(words, fields, matchWords, place), tieBreaker);
   if (!words.translation.admit('clauses', place.at, singleWords.length)) return nothing();
-  // Whether a clause is in `nested` decides which conditions beside it are refused as ambiguous. Up to 1.6.0, a single
-  // text field was not split into words, so each of its parts is in `nested` exactly if the whole would be.
+  // Whether a clause is in `nested` decides which conditions beside it are refused as ambiguous. Splitting the text must
+  // not cause a refusal, so with a single text field, each word is in `nested` exactly if the whole text would be.
   const isSpread = texts.length === 1 && spansLists(fields, place);
   const isOneOfSeveral =
     texts.length === 1 ? isSpread || countsWords(words) : needsSeveral || spansLists(texts, place);

@@ -1,8 +1,7 @@
 /**
  * `POST /v1/search` finds objects of every kind, and a plan's child objects, such as its services, never have a plan's
  * fields. So children match a `must_not` on such a field, fill its bucket for missing values, and follow the plans that
- * are sorted by it. Earlier releases gave these answers, so the results are unchanged, and the response only adds
- * advice.
+ * are sorted by it. Elasticsearch does the same on this index, so the results stand, and the response only adds advice.
  */
 import { tree } from '../../es/generated/tree.ts';
 import { listValues, type Part, splitBool } from './clause-parts.ts';

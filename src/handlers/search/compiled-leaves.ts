@@ -12,7 +12,7 @@ export type ScoreMode = NonNullable<Schemas['NestedClause']['score_mode']>;
 
 /** Matches the documents that have a nested document which matches `query`. Scores are the same as for a join. */
 export function inNested(path: string, query: Query, score_mode: ScoreMode): Query {
-  // `ignore_unmapped` is needed because an empty index created by an earlier version lacks the nested field.
+  // `ignore_unmapped` is needed because an empty index created by another version may lack the nested field.
   const nested = { path, query, score_mode, ignore_unmapped: true };
   // Without scores, `nested` gives 0, while every other exact clause gives 1.
   return score_mode === 'none' ? { constant_score: { filter: { nested } } } : { nested };

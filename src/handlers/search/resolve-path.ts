@@ -28,8 +28,8 @@ export interface ResolvedPath {
   readonly isObject?: boolean;
   /**
    * Whether the field is in a part: a property that is neither a child object nor marked with `x-index` in the
-   * contract, such as `premiums` or `custom` (`es/parts.ts`). 1.4.0 did not index parts. It did index `attributes`, for
-   * which this is not set.
+   * contract, such as `premiums` or `custom` (`es/parts.ts`). It is not set for `attributes`, which have a field of
+   * their own.
    */
   readonly isPart?: boolean;
   /**

@@ -127,7 +127,7 @@ export function toValue(value: Json, type: string | undefined, bound = ''): Json
 }
 
 /** Returns the date that selects the same documents as a time. The index has each date as its midnight in UTC. */
-export function toDateOfTime(time: string, bound: string): string {
+function toDateOfTime(time: string, bound: string): string {
   const ms = readTimestamp(time);
   if (ms === undefined) return time;
   const days = ms / dayMs;

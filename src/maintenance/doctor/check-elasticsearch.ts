@@ -93,7 +93,7 @@ async function checkOutdatedPlans(search: Search, index: string): Promise<Findin
   // An index whose shards are missing cannot be counted, which must not hide the findings that say why.
   const { count } = await search.count({ index, query: outdatedPlans }, { ignore: [503] });
   if (!count) return [];
-  const problem = `An earlier version of Planbase has indexed ${count} of the plans in ${index}, so searches by newer fields may get 503.`;
+  const problem = `An earlier version of Planbase has indexed ${count} of the plans in ${index}, so searches get 503.`;
   const fix =
     "This version's search consumers repair them. If that version's rebuild is unfinished, run: planbase rebuild --abandon";
   return [{ part, problem, fix }];

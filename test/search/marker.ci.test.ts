@@ -21,7 +21,7 @@ atEnd(() => client.close());
 await redis.hset(state, { store: 'own', live: index, epoch: 1 });
 await ensureGeneration(client, { index, store: 'own', shards: 1 });
 // The request that opens a point in time has no body.
-const held = /renewsOn|^$/;
+const held = /renewsOn|^$/i;
 const proxy = holdSearches(held, /\/_(search|pit)$/);
 const { url: base } = await stack.start('api', { ELASTICSEARCH_URLS: proxy.url });
 
@@ -45,7 +45,6 @@ async function search(options = {}) {
   return { total: total.value, isJoined, cursor };
 }
 
-const untilRewritten = () => until('the API uses tokens', 60_000, async () => !(await search()).isJoined);
 const paged = { size: 1, paged: true };
 
 const send = (body) => call('POST', '/v1/search', { base, body });
@@ -81,25 +80,20 @@ test('searches work during a rebuild, until another version writes a plan withou
   await redis.hdel(state, 'rebuild');
 });
 
-test('the API reads hits from planHit instead of whole documents, unless a plan lacks that field', async () => {
-  const ask = async () => {
-    const before = proxy.searches.length;
-    const { hits } = await (await send({ query: { term: { objectType: 'plan' } } })).json();
-    const sent = proxy.searches.slice(before).filter((each) => each.includes('objectType'));
-    return { hits, readsDocuments: sent.some((each) => each.includes('excludes')) };
-  };
+test('a search reads its hits from planHit, and gets 503 if a hit lacks that field', async () => {
+  const ofPlans = { query: { term: { objectType: 'plan' } } };
   await write('a');
-  await until('the API reads no documents', 60_000, async () => !(await ask()).readsDocuments);
-  const { hits } = await ask();
+  const { hits } = await (await send(ofPlans)).json();
   expect(hits).toMatchObject([{ objectId: planNumber('a').objectId, source: { objectType: 'plan' } }]);
   await write('a', { planHit: undefined });
-  expect(await ask()).toEqual({ hits, readsDocuments: true });
+  expect((await send(ofPlans)).status).toBe(503);
 });
 
-test('the API rewrites a join when all plans have join tokens, also in a paged search', async () => {
+test('the API replaces a join from its first search on, also in a paged search and during a rebuild', async () => {
   await write('a');
-  await untilRewritten();
-  expect(await search(paged)).toEqual({ total: 1, isJoined: false });
+  await redis.hset(state, 'rebuild', 3);
+  for (const options of [{}, paged]) expect(await search(options)).toEqual({ total: 1, isJoined: false });
+  await redis.hdel(state, 'rebuild');
 });
 
 /** Takes fields from the index after the API has seen them, and before its search arrives. */
@@ -123,6 +117,7 @@ const heldSort = { ...byDeductible, query: { term: { planType: 'renewsOn' } } };
 
 test.each([
   ['GET', '/v1/plans?custom=renewsOn>=2027-01-01', undefined],
+  ['GET', '/v1/suggestions?prefix=renewsOn', undefined],
   ['POST', '/v1/search', heldSort],
   ['POST', '/v1/search', { ...heldSort, ...paged }],
   ['POST', '/v1/elastic/plans/_search', heldSort],
