@@ -6,7 +6,7 @@ import { setOnce } from './identity.ts';
 const field = 'cursorKey';
 
 /**
- * Returns the secret with which all API processes sign cursors. The first process that needs it creates it. Throws
+ * Returns the secret with which all API processes encrypt cursors. The first process that needs it creates it. Throws
  * `Failure('unavailable')`.
  */
 export async function readCursorKey(store: Store): Promise<Buffer> {

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
 import { decodeJwt } from 'jose';
-import type { Principal } from '../../src/auth/principal.ts';
 import { openCursor, sealCursor } from '../../src/handlers/search/cursors.ts';
 import { closeStore } from '../../src/store/connection.ts';
 import { readCursorKey } from '../../src/store/cursor-key.ts';
@@ -47,13 +46,27 @@ test('only the first page has aggregations, and a full last page has no cursor',
   expect([last.hits.length, last.aggregations, last.cursor]).toEqual([1, undefined, undefined]);
 });
 
+/** Decrypts a cursor of ours as the API does. Also returns a function that encrypts another in its place. */
+async function decrypt(search, text: string) {
+  const store = await openInstanceStore();
+  const key = await readCursorKey(store).finally(() => closeStore(store));
+  // The local issuer sets both claims.
+  const { iss, sub } = decodeJwt(world.tokens.ours);
+  const principal = { issuer: iss, subject: sub };
+  const owner = { principal, caller: { org: world.orgs.ours, all: false }, request: search };
+  return { cursor: openCursor(key, owner, text), encrypt: (other) => sealCursor(key, owner, other) };
+}
+
 test.each([[undefined], [['planType']]])(
-  "a cursor for the sort %j ends with the hit's ID, not its position",
+  "a cursor for the sort %j is unreadable, and ends with the hit's ID, not its position",
   async (sort) => {
-    const search = { size: 1, paged: true, sort };
-    const { hits, cursor } = await toResult(world.tokens.ours, search);
-    await toResult(world.tokens.ours, { ...search, cursor, closeCursor: true });
-    expect(Buffer.from(cursor, 'base64url').toString()).toContain(`"${hits[0].objectId}"]`);
+    const search = { size: 1, paged: true, ...(sort && { sort }) };
+    const { hits, cursor: text } = await toResult(world.tokens.ours, search);
+    await toResult(world.tokens.ours, { ...search, cursor: text, closeCursor: true });
+    const { cursor } = await decrypt(search, text);
+    expect(cursor.after.at(-1)).toBe(hits[0].objectId);
+    for (const secret of [hits[0].objectId, cursor.pointInTime])
+      expect(Buffer.from(text, 'base64url').toString('latin1')).not.toContain(secret);
   },
 );
 
@@ -84,22 +97,13 @@ test('an expired cursor is 410', async () => {
   const { ours } = world.tokens;
   const search = { size: 3, paged: true };
   const { cursor: text = '' } = await toResult(ours, search);
-  const store = await openInstanceStore();
-  try {
-    const key = await readCursorKey(store);
-    // The local issuer sets both claims.
-    const { iss, sub } = decodeJwt(ours);
-    const principal = { issuer: iss, subject: sub } as Principal;
-    const owner = { principal, caller: { org: world.orgs.ours, all: false }, request: search };
-    const cursor = openCursor(key, owner, text);
-    if (cursor === undefined) throw new Error('the cursor of the API is not of this caller');
-    const old = sealCursor(key, owner, { ...cursor, expiresAtMs: Date.now() - 1 });
-    const response = await searchWith(ours, { ...search, cursor: old });
-    expect(response.status).toBe(410);
-    expect(await response.json()).toMatchObject({ type: 'urn:planbase:problem:cursor-expired' });
-  } finally {
-    closeStore(store);
-  }
+  const { cursor, encrypt } = await decrypt(search, text);
+  const response = await searchWith(ours, {
+    ...search,
+    cursor: encrypt({ ...cursor, expiresAtMs: Date.now() - 1 }),
+  });
+  expect(response.status).toBe(410);
+  expect(await response.json()).toMatchObject({ type: 'urn:planbase:problem:cursor-expired' });
 });
 
 test('a search does not count as open after a failed first page, or after its last page', async () => {

@@ -96,9 +96,19 @@ test('a cursor opens only unchanged, for the same person with the same access, a
     { request: 'pit' },
   ];
   expect(others.filter((other) => openCursor(key, { ...owner, ...other }, text))).toEqual([]);
-  const edited = Buffer.from(
-    Buffer.from(text, 'base64url').toString('latin1').replace('mine', 'your'),
-    'latin1',
+  expect(openCursor(Buffer.from('another key'), owner, text)).toBeUndefined();
+  const bytes = Buffer.from(text, 'base64url');
+  const damaged = [...bytes.keys()].flatMap((at) => [bytes.with(at, bytes[at] ^ 1), bytes.subarray(0, at)]);
+  expect(damaged.filter((each) => openCursor(key, owner, Buffer.from(each).toString('base64url')))).toEqual(
+    [],
   );
-  expect(openCursor(key, owner, edited.toString('base64url'))).toBeUndefined();
+});
+
+test('a cursor shows nothing of its content, not even that it equals another', () => {
+  const owner = { principal: { issuer: 'issuer', subject: 'ann' }, caller: { all: true }, request: 'scroll' };
+  const seal = () =>
+    Buffer.from(sealCursor(Buffer.from('key'), owner, { after: ['a secret plan'] }), 'base64url');
+  const [first, second] = [seal(), seal()];
+  expect(first.toString('latin1')).not.toContain('secret');
+  expect(second.includes(first.subarray(12, 24))).toBe(false);
 });

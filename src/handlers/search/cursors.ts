@@ -1,4 +1,4 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import type { Principal } from '../../auth/principal.ts';
 import type { PagePosition } from '../../es/search-documents.ts';
 import { canonical } from '../../lib/json/canonical.ts';
@@ -23,33 +23,52 @@ export interface CursorOwner {
 /** The ID of a scroll or a point in time is bound to the word `scroll` or `pit` instead of a search body. */
 type Owner = CursorOwner | (Omit<CursorOwner, 'request'> & { readonly request: 'scroll' | 'pit' });
 
-const signatureBytes = 32;
+const algorithm = 'aes-256-gcm';
+const nonceBytes = 12;
+const authTagLength = 16;
 
-/** Returns the cursor as a signed, opaque text. */
+/**
+ * Returns the cursor as an encrypted text. Nobody may read it: Elasticsearch's ID of a point in time counts the searches
+ * of all organizations, and the rest shows a search and the values of a hit.
+ */
 export function sealCursor(key: Buffer, owner: Owner, cursor: Cursor): string {
-  const payload = Buffer.from(JSON.stringify(cursor));
-  return Buffer.concat([sign(key, owner, payload), payload]).toString('base64url');
+  const nonce = randomBytes(nonceBytes);
+  const cipher = createCipheriv(algorithm, deriveKey(key, owner), nonce, { authTagLength });
+  const encrypted = Buffer.concat([cipher.update(JSON.stringify(cursor)), cipher.final()]);
+  return Buffer.concat([nonce, encrypted, cipher.getAuthTag()]).toString('base64url');
 }
 
 /** Returns the cursor in a text; undefined unless `sealCursor` created it with this key, for this search and caller. */
 export function openCursor(key: Buffer, owner: Owner, text: string): Cursor | undefined {
   const bytes = Buffer.from(text, 'base64url');
   // Accept only one spelling: the decoder ignores invalid characters.
-  if (bytes.length <= signatureBytes || bytes.toString('base64url') !== text) return undefined;
-  const payload = bytes.subarray(signatureBytes);
-  if (!timingSafeEqual(bytes.subarray(0, signatureBytes), sign(key, owner, payload))) return undefined;
-  // The signature is valid, so `sealCursor` has written this payload.
-  return JSON.parse(payload.toString()) as Cursor;
+  if (bytes.length <= nonceBytes + authTagLength || bytes.toString('base64url') !== text) return undefined;
+  const decipher = createDecipheriv(algorithm, deriveKey(key, owner), bytes.subarray(0, nonceBytes), {
+    authTagLength,
+  });
+  decipher.setAuthTag(bytes.subarray(-authTagLength));
+  const decrypted = decipher.update(bytes.subarray(nonceBytes, -authTagLength));
+  try {
+    decipher.final();
+  } catch {
+    return undefined;
+  }
+  // The authentication tag is valid, so `sealCursor` has written this text.
+  return JSON.parse(decrypted.toString()) as Cursor;
 }
 
-function sign(key: Buffer, { principal, caller, request }: Owner, payload: Buffer): Buffer {
+/**
+ * Returns a key for one caller and search, so that a cursor opens for no other. Each such key also encrypts far fewer
+ * than the 2³² texts that random nonces allow (NIST SP 800-38D, section 8.3).
+ */
+function deriveKey(key: Buffer, { principal, caller, request }: Owner): Buffer {
   const {
     cursor: _cursor,
     closeCursor: _closeCursor,
     ...search
   } = typeof request === 'string' ? { kind: request } : request;
   const owner = [principal.issuer, principal.subject, caller.org ?? null, caller.all, canonical(search)];
-  return createHmac('sha256', key).update(JSON.stringify(owner)).update('\n').update(payload).digest();
+  return createHmac('sha256', key).update(JSON.stringify(owner)).digest();
 }
 
 /** How long the pages of a search can be read, from the first one on. */
