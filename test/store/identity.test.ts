@@ -16,14 +16,14 @@ test('a store keeps its first id', async () => {
   expect(await readStoreId(store)).toBe('one');
 });
 
-test('recognises its store in every format that needs no upgrade', async () => {
+test('recognizes its store only in the format that needs no conversion', async () => {
   await identifyStore(store, 'one');
   const accepted = [];
   for (const format of ['0', '1', '2', '3', '4']) {
     await store.redis.hset(store.names.state, { format });
     if (await hasIdentity(store, 'one')) accepted.push(format);
   }
-  expect(accepted).toEqual(['2', '3']);
+  expect(accepted).toEqual(['3']);
   await store.redis.hset(store.names.state, { format: '3' });
   expect(await hasIdentity(store, 'other')).toBeFalse();
 });
