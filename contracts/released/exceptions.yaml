@@ -50,3 +50,16 @@
   names:
     - BURST_BYTES_PER_S
     - planbase_dead_letters_redriving
+
+- neverShown: No page of the manual had these flags.
+  names:
+    - test --browser
+    - test --everything
+
+- step: Correct any highlight option that gets a warning at `/v1/elastic`.
+  answers:
+    - request: ^POST /v1/elastic/plans/_search$
+      sent: '"pre_tags"'
+      at: ^/status$
+      before: ^200$
+      after: ^400$

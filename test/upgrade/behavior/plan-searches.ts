@@ -12,6 +12,7 @@ const delicateSearches = {
   typo: { query: { match: { 'custom.town': { query: 'austen', fuzziness: 1 } } } },
   word: { query: { term: { 'custom.town': 'austin' } } },
   source: { _source: ['planname'] },
+  unclosedTag: { highlight: { pre_tags: ['<b>'], fields: { issuer: {} } } },
 };
 
 const planSearches = [
