@@ -1325,7 +1325,7 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         /**
-         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). A write gets 409 `object-owned` if another plan uses the ID, or if another organization removed it within the past hour. IDs of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports create, are reserved if they begin with a domain name or contain a HIOS plan ID. To add a reserved ID, `ORG` must be your organization, or you need `plans:admin`. A server with `REQUIRE_ORG_PREFIX` requires every new ID to begin with `ORG:`.
+         * @description The object's ID, unique in its organization and at most 128 characters. A write gets 409 `object-owned` if another plan of the organization uses the ID.
          * @example 12xvxc345ssdsds-508
          */
         ObjectId: string;
@@ -4013,7 +4013,8 @@ export interface components {
         };
         /** @description Tells the consumers that a plan has changed. Contains no document: a consumer reads the current plan from the store. Without `plan`, it refers to the revision alone. */
         Announcement: {
-            plan?: components["schemas"]["ObjectId"];
+            /** @description The plan's key. That is its `objectId`, with a suffix if another organization had that first. */
+            plan?: string;
             /** @description The revision of the change; `0` if it refers to no particular one. */
             revision: string;
             /** @description The W3C `traceparent` of the request that made the change. */
@@ -5608,6 +5609,104 @@ export interface components {
             exclusions?: string;
             notes?: string;
         };
+        /** @description A plan as you write it. Planbase supplies what you leave out of `_org`, `objectType`, the IDs of children, `creationDate`, and `linkedPlanServices`. A stored plan keeps its `creationDate`, and its children keep their IDs. */
+        PlanInput: {
+            planCostShares: components["schemas"]["MemberCostShareInput"];
+            linkedPlanServices?: components["schemas"]["PlanServiceInput"][];
+            _org?: components["schemas"]["Org"];
+            objectId: components["schemas"]["ObjectId"];
+            /** @constant */
+            objectType?: "plan";
+            planType: string;
+            creationDate?: components["schemas"]["CalendarDate"];
+            planName?: string;
+            issuer?: string;
+            planYear?: number;
+            validFrom?: components["schemas"]["Day"];
+            validTo?: components["schemas"]["Day"];
+            state?: components["schemas"]["State"];
+            market?: components["schemas"]["Label"];
+            metalLevel?: components["schemas"]["Label"];
+            documents?: components["schemas"]["Documents"];
+            attributes?: components["schemas"]["Attributes"];
+            premiums?: components["schemas"]["Premium"][];
+            /** Format: double */
+            ehbShare?: number;
+            /** @enum {string} */
+            offeredTo?: "adults" | "children";
+            birthCost?: components["schemas"]["Amount"];
+            diabetesCost?: components["schemas"]["Amount"];
+            fractureCost?: components["schemas"]["Amount"];
+            benefits?: components["schemas"]["BenefitInput"][];
+            custom?: components["schemas"]["Custom"];
+        };
+        /** @description A `PlanService` as you write it. */
+        PlanServiceInput: {
+            linkedService: components["schemas"]["ServiceInput"];
+            planserviceCostShares: components["schemas"]["MemberCostShareInput"];
+            _org?: components["schemas"]["Org"];
+            objectId?: components["schemas"]["ObjectId"];
+            /** @constant */
+            objectType?: "planservice";
+            custom?: components["schemas"]["Custom"];
+        };
+        /** @description A `Service` as you write it. */
+        ServiceInput: {
+            _org?: components["schemas"]["Org"];
+            objectId?: components["schemas"]["ObjectId"];
+            /** @constant */
+            objectType?: "service";
+            name: string;
+        };
+        /** @description A `MemberCostShare` as you write it. */
+        MemberCostShareInput: {
+            deductible: components["schemas"]["Amount"];
+            copay: components["schemas"]["Amount"];
+            _org?: components["schemas"]["Org"];
+            objectId?: components["schemas"]["ObjectId"];
+            /** @constant */
+            objectType?: "membercostshare";
+            familyDeductible?: components["schemas"]["Amount"];
+            drugDeductible?: components["schemas"]["Amount"];
+            familyDrugDeductible?: components["schemas"]["Amount"];
+            outOfPocketLimit?: components["schemas"]["Amount"];
+            familyOutOfPocketLimit?: components["schemas"]["Amount"];
+            familyDeductiblePerPerson?: components["schemas"]["Amount"];
+            familyDrugDeductiblePerPerson?: components["schemas"]["Amount"];
+            familyOutOfPocketLimitPerPerson?: components["schemas"]["Amount"];
+            otherTiers?: components["schemas"]["PlanTier"][];
+        };
+        /** @description A `Benefit` as you write it. */
+        BenefitInput: {
+            _org?: components["schemas"]["Org"];
+            objectId?: components["schemas"]["ObjectId"];
+            /** @constant */
+            objectType?: "benefit";
+            code?: string;
+            name: string;
+            covered: boolean;
+            copay?: components["schemas"]["Amount"];
+            coinsurance?: components["schemas"]["Coinsurance"];
+            per?: components["schemas"]["Per"];
+            deductibleApplies?: components["schemas"]["DeductibleApplies"];
+            text?: components["schemas"]["PriceText"];
+            otherTiers?: components["schemas"]["BenefitTier"][];
+            limit?: {
+                /** Format: double */
+                quantity: number;
+                unit: string;
+                period: string;
+            };
+            freeVisits?: number;
+            copayVisits?: number;
+            maxCopayDays?: number;
+            /** Format: double */
+            maxCoinsurance?: number;
+            isExcludedFromOutOfPocketLimit?: boolean;
+            exclusions?: string;
+            notes?: string;
+            custom?: components["schemas"]["Custom"];
+        };
         /** @description The type of a `patchPlan` body that is sent as `application/json`. An object that the plan does not have yet must be complete. */
         PartialPlan: {
             planCostShares?: {
@@ -6855,7 +6954,7 @@ export interface operations {
                  *       ]
                  *     }
                  */
-                "application/json": components["schemas"]["Plan"];
+                "application/json": components["schemas"]["PlanInput"];
             };
         };
         responses: {
@@ -8411,7 +8510,7 @@ export interface operations {
                  *       ]
                  *     }
                  */
-                "application/json": components["schemas"]["Plan"];
+                "application/json": components["schemas"]["PlanInput"];
             };
         };
         responses: {

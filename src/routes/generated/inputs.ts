@@ -55,7 +55,7 @@ export const createPlanInput = {
     { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
-  requestBody: { content: { 'application/json': checks.checkPlan }, bulk: 'POST /v1/imports' },
+  requestBody: { content: { 'application/json': checks.checkPlanInput }, bulk: 'POST /v1/imports' },
 } as const;
 
 export const suggestInput = {
@@ -460,7 +460,7 @@ export const replacePlanInput = {
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
-  requestBody: { content: { 'application/json': checks.checkPlan } },
+  requestBody: { content: { 'application/json': checks.checkPlanInput } },
 } as const;
 
 export const patchPlanInput = {

@@ -109,6 +109,7 @@ export declare const checkPlaces: Check;
 export declare const checkPlan: Check;
 export declare const checkPlanFields: Check;
 export declare const checkPlanFieldsRequest: Check;
+export declare const checkPlanInput: Check;
 export declare const checkPlanLookup: Check;
 export declare const checkPlanLookups: Check;
 export declare const checkPlanMerge: Check;
