@@ -14,8 +14,8 @@ export function findCatalogPage(): void {
   };
   const response = send('POST', '/v1/elastic/plans/_search', { name: 'catalog', expected: [200], body });
   const hits = readJson<components['schemas']['PlanSearchResult']>(response)?.hits.hits ?? [];
-  // Without `_source` in the request, each hit has its whole plan.
-  const copays = hits.map(({ _source }) => (_source as Plan).planCostShares.copay);
+  // Without `_source` in the request, each hit has its whole plan. One that states no copay was found by its benefits.
+  const copays = hits.flatMap(({ _source }) => (_source as Plan).planCostShares.copay ?? []);
   check(copays, {
     'catalog: finds low copays, highest first': () =>
       copays.length > 0 && copays.every((copay, at) => copay <= (copays[at - 1] ?? max)),

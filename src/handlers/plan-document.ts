@@ -2,6 +2,7 @@ import { tree } from '../es/generated/tree.ts';
 import { canonical } from '../lib/json/canonical.ts';
 import { countCustomValues, maxCustomValues } from '../plan/custom.ts';
 import { forEachNode, forEachPossibleNode } from '../plan/document/tree.ts';
+import { listMissingCopays } from '../plan/own-copay.ts';
 import { states } from '../plan/states.ts';
 import type { Plan } from '../plan/types.ts';
 import type { Fault } from '../routes/generated/validators.js';
@@ -31,7 +32,10 @@ export function toDocument(plan: Plan, strict = false): PlanDocument {
     customValues += countValues(node['custom']);
   });
   const isValidTree =
-    isOfOneOrg && new Set(objects).size === objects.length && customValues <= maxCustomValues;
+    isOfOneOrg &&
+    new Set(objects).size === objects.length &&
+    customValues <= maxCustomValues &&
+    copayFaults(plan).length === 0;
   // `treeFaults` walks the tree again to find each fault's JSON pointer, so a valid plan skips it.
   const faults = [...(isValidTree ? [] : treeFaults(plan)), ...(strict ? strictFaults(plan) : [])];
   return { org, objects, body: canonical(plan), faults };
@@ -66,13 +70,13 @@ export function withoutMove(faults: readonly Fault[]): Fault[] {
 /**
  * Returns the faults of a plan that no schema can express: every object must belong to the plan's organization, and
  * each objectId must occur once, or one document would overwrite another in the index. Its custom values must be within
- * their limit. Further faults than `maxFaults` are omitted.
+ * their limit, and it must have the copays that it needs. Further faults than `maxFaults` are omitted.
  *
  * This also runs on a body that the schema has rejected, so that one response can list all faults. It skips values of
  * the wrong type, which the schema already reports.
  */
 export function treeFaults(body: unknown): Fault[] {
-  const faults = customFaults(body);
+  const faults = [...copayFaults(body), ...customFaults(body)];
   const seen = new Map<string, string>();
   let planOrg: unknown;
   forEachPossibleNode(tree, body, (pointer, { _org: org, objectId }) => {
@@ -86,6 +90,9 @@ export function treeFaults(body: unknown): Fault[] {
   });
   return faults.slice(0, maxFaults);
 }
+
+const copayFaults = (body: unknown): Fault[] =>
+  listMissingCopays(body).map((pointer) => ({ pointer, detail: 'is required' }));
 
 /** If a plan has too many custom values, returns a fault at the `custom` where the count exceeds the limit. */
 function customFaults(body: unknown): Fault[] {

@@ -1,11 +1,54 @@
+/**
+ * A plan's own copay, `planCostShares.copay`. It is stored only if somebody has stated it, so a plan with `benefits`
+ * may have none.
+ */
 import { hasPrice } from './has-price.ts';
 import { parseObjectId } from './id.ts';
 import type { Plan } from './types.ts';
 
 /**
- * Whether a plan-level copay of 0 is only a placeholder for an unknown copay. The schema requires the property, so
- * imports default it to the highest copay of the benefits. That gives 0 if the files state no prices. If the ID does
- * not have the form `ORG:ID:YEAR`, which imports generate, the 0 is a real price.
+ * Returns the JSON pointers of the copays that a plan needs and lacks. One schema serves all cost shares, so it cannot
+ * say that only a plan with `benefits` may leave out its own.
+ *
+ * @param plan may be a value that the schema has rejected. Parts of the wrong type are skipped.
+ */
+export function listMissingCopays(plan: unknown): string[] {
+  const pointers: string[] = [];
+  if (read(plan, 'benefits') === undefined && lacksCopay(read(plan, 'planCostShares')))
+    pointers.push('/planCostShares/copay');
+  const services = read(plan, 'linkedPlanServices');
+  for (const [index, service] of Array.isArray(services) ? services.entries() : []) {
+    if (lacksCopay(read(service, 'planserviceCostShares')))
+      pointers.push(`/linkedPlanServices/${index}/planserviceCostShares/copay`);
+  }
+  return pointers;
+}
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const read = (owner: unknown, name: string): unknown => (isRecord(owner) ? owner[name] : undefined);
+
+const lacksCopay = (costShares: unknown): boolean =>
+  isRecord(costShares) && costShares['copay'] === undefined;
+
+/**
+ * Returns the copay by which searches and lists find a plan: its own, or else the highest of its benefits, so that it
+ * passes a filter on the maximum copay only if all its benefits do. Undefined if it has neither.
+ */
+export function findIndexedCopay(plan: Plan): number | undefined {
+  return hasUnknownCopay(plan) ? undefined : (plan.planCostShares.copay ?? findHighestCopay(plan));
+}
+
+function findHighestCopay({ benefits = [] }: Plan): number | undefined {
+  const copays = benefits.flatMap(({ copay }) => copay ?? []);
+  return copays.length === 0 ? undefined : Math.max(...copays);
+}
+
+/**
+ * Whether a plan's own copay of 0 is only a placeholder. This reads plans that were imported into a store of format 3
+ * or earlier, where the copay was required, and files without prices gave 0. If the ID does not have the form
+ * `ORG:ID:YEAR`, which imports generate, the 0 is a real price.
  */
 export function hasUnknownCopay({ objectId, planCostShares, benefits }: Plan): boolean {
   if (planCostShares.copay !== 0 || benefits === undefined) return false;

@@ -75,7 +75,7 @@ export class Bank {
     if (from === undefined || to === undefined) return this.#open();
     const amount = Math.min(this.#random.integer(1, 500), from.plan.planCostShares.deductible);
     const book = ({ plan, revision }: StoredPlan, change: number) => {
-      const { deductible, copay } = plan.planCostShares;
+      const { deductible, copay = 0 } = plan.planCostShares;
       return { revision, plan: withShares(plan, deductible + change, copay + 1) };
     };
     if (!(await this.#write([book(from, -amount), book(to, amount)]))) return;
@@ -150,4 +150,4 @@ const withShares = (plan: Plan, deductible: number, copay: number): Plan => ({
 });
 
 const sum = (plans: readonly Plan[], name: 'deductible' | 'copay'): number =>
-  plans.reduce((total, { planCostShares }) => total + planCostShares[name], 0);
+  plans.reduce((total, { planCostShares }) => total + (planCostShares[name] ?? 0), 0);

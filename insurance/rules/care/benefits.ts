@@ -33,7 +33,7 @@ export const byImportance = (a: Pick<Service, 'code' | 'name'>, b: Pick<Service,
 export function listServices({ benefits = [], linkedPlanServices }: Plan): Service[] {
   const linked = linkedPlanServices.map(({ objectId: id, linkedService, planserviceCostShares }): Service => {
     const { copay, deductible } = planserviceCostShares;
-    const service = { id, name: linkedService.name, covered: true, copay };
+    const service = { id, name: linkedService.name, covered: true, ...(copay !== undefined && { copay }) };
     return deductible > 0
       ? { ...service, deductibleApplies: 'first', ownDeductible: deductible }
       : { ...service, deductibleApplies: 'no' };

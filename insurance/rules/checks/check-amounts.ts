@@ -92,7 +92,7 @@ function* checkLinkedServices({ plan }: Subject): Generator<Fault> {
       `${linkedService.name}: the ${name} of ${toMoney(own[name])} is above the out-of-pocket maximum of ${toMoney(maximum)}.`;
     if (own.deductible > maximum)
       yield { code: 'deductible-above-maximum', severity: 'illegal', service, text: describe('deductible') };
-    if (own.copay > maximum)
+    if (own.copay !== undefined && own.copay > maximum)
       yield { code: 'high-copay', severity: 'unusual', service, text: describe('copay') };
   }
 }

@@ -1599,10 +1599,10 @@ export interface components {
              */
             name: string;
         };
-        /** @description Cost sharing: what the member pays for care, apart from the premium. The `deductible` is what the member pays each year before the plan starts to pay, and the `copay` is a fixed amount per service. */
+        /** @description Cost sharing: what the member pays for care, apart from the premium. The `deductible` is what the member pays each year before the plan starts to pay, and the `copay` is a fixed amount per service. A plan that has `benefits` may leave out its own `copay`. Any other plan needs one, and so does every linked service. */
         MemberCostShare: {
             deductible: components["schemas"]["Amount"];
-            copay: components["schemas"]["Amount"];
+            copay?: components["schemas"]["Amount"];
             _org: components["schemas"]["Org"];
             objectId: components["schemas"]["ObjectId"];
             /** @constant */
@@ -1756,7 +1756,7 @@ export interface components {
          * @enum {string}
          */
         DeductibleApplies: "no" | "first" | "also";
-        /** @description The cost sharing exactly as the source words it. */
+        /** @description The cost sharing exactly as the source words it. A write drops a text that reads as another price than the fields beside it. */
         PriceText: string;
         /**
          * @description A valid date as `MM-dd-yyyy` or `yyyy-MM-dd`. Returned as sent.
@@ -5661,7 +5661,7 @@ export interface components {
         /** @description A `MemberCostShare` as you write it. */
         MemberCostShareInput: {
             deductible: components["schemas"]["Amount"];
-            copay: components["schemas"]["Amount"];
+            copay?: components["schemas"]["Amount"];
             _org?: components["schemas"]["Org"];
             objectId?: components["schemas"]["ObjectId"];
             /** @constant */
@@ -5819,7 +5819,7 @@ export interface components {
                 /** Format: double */
                 deductible?: number;
                 /** Format: double */
-                copay?: number;
+                copay?: number | null;
                 _org?: string;
                 objectId?: string;
                 /** @constant */
@@ -6791,10 +6791,10 @@ export interface operations {
                 serviceName?: components["schemas"]["Words"];
                 /** @description Search text, as typed into a search box. A plan matches if each word is in its name, insurer, type, metal level, or state, or begins its HIOS ID. Spaces between words do not matter, so `bluecross` finds Blue Cross. Insurers also match by short names such as BCBS. A plan also matches if it covers a service whose name contains the words, or if the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan. */
                 q?: components["schemas"]["Words"];
-                /** @description Minimum copay of the plan itself, not of its services. */
+                /** @description Minimum copay of the plan itself, not of its services. See `copayMax` for a plan that states none. */
                 copayMin?: components["schemas"]["Amount"];
                 /**
-                 * @description Maximum copay of the plan itself, not of its services. If a plan's copay is 0 and none of its benefits has a price, the copay counts as unknown, and the plan does not match. After an import, a plan's copay is the highest of its benefits, or 0 if they have only coinsurance. To find plans with cheap visits, use `service=primary-care&serviceCopayMax=30` instead.
+                 * @description Maximum copay of the plan itself, not of its services. A plan that states none counts with the highest copay of its benefits, and does not match if none of them has a copay. To find plans with cheap visits, use `service=primary-care&serviceCopayMax=30` instead.
                  * @example 23
                  */
                 copayMax?: components["schemas"]["Amount"];

@@ -54,7 +54,9 @@ const hasHighestCopay = (plan: Plan): boolean =>
 
 /** Returns the plan-level copay after the benefits change. It is recalculated only if it was their highest before. */
 export const findCopayAfter = (before: Plan, after: Pick<Plan, 'benefits'>): number =>
-  hasHighestCopay(before) ? findHighestCopay(after) : before.planCostShares.copay;
+  hasHighestCopay(before)
+    ? findHighestCopay(after)
+    : (before.planCostShares.copay ?? findHighestCopay(after));
 
 const withCopay = (plan: Plan, copay: number): Plan => ({
   ...plan,

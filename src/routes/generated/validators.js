@@ -788,7 +788,7 @@ function validate2300(data, { instancePath = "", parentData, parentDataProperty,
 var checkChanges = validate2304;
 var schema869 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
-var func88 = chooseBranch;
+var func87 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
 var pattern0 = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$", "u");
 var pattern7 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$", "u");
@@ -829,7 +829,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 var schema21 = { "type": "object", "additionalProperties": false, "required": ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], "x-unknown-property-words": 'put your own properties in "custom"', "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShare" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanService" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/Benefit" } } }, "custom": { "$ref": "#/$defs/Custom" } } };
-var schema22 = { "type": "object", "additionalProperties": false, "required": ["deductible", "_org", "copay", "objectId", "objectType"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
+var schema22 = { "type": "object", "additionalProperties": false, "required": ["deductible", "_org", "objectId", "objectType"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
 function validate15(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -930,9 +930,6 @@ function validate14(data, { instancePath = "", parentData, parentDataProperty, r
     }
     if (data._org === undefined || !func3.call(data, "_org")) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_org" }, message: "must have required property '" + "_org" + "'" });
-    }
-    if (data.copay === undefined || !func3.call(data, "copay")) {
-      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "copay" }, message: "must have required property '" + "copay" + "'" });
     }
     if (data.objectId === undefined || !func3.call(data, "objectId")) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
@@ -1436,7 +1433,7 @@ function validate18(data, { instancePath = "", parentData, parentDataProperty, r
                   valid10 = valid10 || _valid7;
                   const _mark7 = errors;
                   if (!valid10) {
-                    const _chosen0 = func88(data7, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i0, vErrors, [_mark4, _mark5, _mark6, _mark7]);
+                    const _chosen0 = func87(data7, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i0, vErrors, [_mark4, _mark5, _mark6, _mark7]);
                     errors = _errs33;
                     if (vErrors !== null) {
                       if (_errs33) {
@@ -1480,7 +1477,7 @@ function validate18(data, { instancePath = "", parentData, parentDataProperty, r
             valid6 = valid6 || _valid3;
             const _mark8 = errors;
             if (!valid6) {
-              const _chosen1 = func88(data6, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
+              const _chosen1 = func87(data6, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
               errors = _errs20;
               if (vErrors !== null) {
                 if (_errs20) {
@@ -2566,7 +2563,7 @@ function validate28(data, { instancePath = "", parentData, parentDataProperty, r
                   valid19 = valid19 || _valid8;
                   const _mark7 = errors;
                   if (!valid19) {
-                    const _chosen0 = func88(data26, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, vErrors, [_mark4, _mark5, _mark6, _mark7]);
+                    const _chosen0 = func87(data26, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, vErrors, [_mark4, _mark5, _mark6, _mark7]);
                     errors = _errs81;
                     if (vErrors !== null) {
                       if (_errs81) {
@@ -2610,7 +2607,7 @@ function validate28(data, { instancePath = "", parentData, parentDataProperty, r
             valid15 = valid15 || _valid4;
             const _mark8 = errors;
             if (!valid15) {
-              const _chosen1 = func88(data25, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
+              const _chosen1 = func87(data25, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
               errors = _errs68;
               if (vErrors !== null) {
                 if (_errs68) {
@@ -2815,7 +2812,7 @@ function validate81(data, { instancePath = "", parentData, parentDataProperty, r
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func88(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs23;
         if (vErrors !== null) {
           if (_errs23) {
@@ -3327,7 +3324,7 @@ function validate81(data, { instancePath = "", parentData, parentDataProperty, r
                   valid35 = valid35 || _valid12;
                   const _mark10 = errors;
                   if (!valid35) {
-                    const _chosen1 = func88(data31, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i3, vErrors, [_mark7, _mark8, _mark9, _mark10]);
+                    const _chosen1 = func87(data31, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i3, vErrors, [_mark7, _mark8, _mark9, _mark10]);
                     errors = _errs110;
                     if (vErrors !== null) {
                       if (_errs110) {
@@ -3371,7 +3368,7 @@ function validate81(data, { instancePath = "", parentData, parentDataProperty, r
             valid31 = valid31 || _valid8;
             const _mark11 = errors;
             if (!valid31) {
-              const _chosen2 = func88(data30, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark3, _mark4, _mark5, _mark6, _mark11]);
+              const _chosen2 = func87(data30, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark3, _mark4, _mark5, _mark6, _mark11]);
               errors = _errs97;
               if (vErrors !== null) {
                 if (_errs97) {
@@ -3552,7 +3549,7 @@ function validate436(data, { instancePath = "", parentData, parentDataProperty, 
       valid6 = valid6 || _valid1;
       const _mark2 = errors;
       if (!valid6) {
-        const _chosen0 = func88(data9, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data9, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs25;
         if (vErrors !== null) {
           if (_errs25) {
@@ -8179,7 +8176,7 @@ function validate2369(data, { instancePath = "", parentData, parentDataProperty,
         valid3 = valid3 || _valid3;
         const _mark3 = errors;
         if (!valid3) {
-          const _chosen0 = func88(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func87(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -12434,7 +12431,7 @@ function validate2404(data, { instancePath = "", parentData, parentDataProperty,
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func88(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs23;
         if (vErrors !== null) {
           if (_errs23) {
@@ -12946,7 +12943,7 @@ function validate2404(data, { instancePath = "", parentData, parentDataProperty,
                   valid35 = valid35 || _valid12;
                   const _mark10 = errors;
                   if (!valid35) {
-                    const _chosen1 = func88(data31, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i3, vErrors, [_mark7, _mark8, _mark9, _mark10]);
+                    const _chosen1 = func87(data31, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i3, vErrors, [_mark7, _mark8, _mark9, _mark10]);
                     errors = _errs110;
                     if (vErrors !== null) {
                       if (_errs110) {
@@ -12990,7 +12987,7 @@ function validate2404(data, { instancePath = "", parentData, parentDataProperty,
             valid31 = valid31 || _valid8;
             const _mark11 = errors;
             if (!valid31) {
-              const _chosen2 = func88(data30, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark3, _mark4, _mark5, _mark6, _mark11]);
+              const _chosen2 = func87(data30, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark3, _mark4, _mark5, _mark6, _mark11]);
               errors = _errs97;
               if (vErrors !== null) {
                 if (_errs97) {
@@ -13142,16 +13139,13 @@ function validate2413(data, { instancePath = "", parentData, parentDataProperty,
 }
 var checkPlanInput = validate2414;
 var schema1538 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "planCostShares"], "x-unknown-property-words": 'put your own properties in "custom"', "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShareInput" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanServiceInput" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/BenefitInput" } } }, "custom": { "$ref": "#/$defs/Custom" } } };
-var schema1539 = { "type": "object", "additionalProperties": false, "required": ["deductible", "copay"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
+var schema1539 = { "type": "object", "additionalProperties": false, "required": ["deductible"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
 function validate2185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.deductible === undefined || !func3.call(data, "deductible")) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "deductible" }, message: "must have required property '" + "deductible" + "'" });
-    }
-    if (data.copay === undefined || !func3.call(data, "copay")) {
-      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "copay" }, message: "must have required property '" + "copay" + "'" });
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema1539.properties, key0)) {
@@ -13628,7 +13622,7 @@ function validate2188(data, { instancePath = "", parentData, parentDataProperty,
                   valid10 = valid10 || _valid7;
                   const _mark7 = errors;
                   if (!valid10) {
-                    const _chosen0 = func88(data7, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i0, vErrors, [_mark4, _mark5, _mark6, _mark7]);
+                    const _chosen0 = func87(data7, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i0, vErrors, [_mark4, _mark5, _mark6, _mark7]);
                     errors = _errs33;
                     if (vErrors !== null) {
                       if (_errs33) {
@@ -13672,7 +13666,7 @@ function validate2188(data, { instancePath = "", parentData, parentDataProperty,
             valid6 = valid6 || _valid3;
             const _mark8 = errors;
             if (!valid6) {
-              const _chosen1 = func88(data6, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
+              const _chosen1 = func87(data6, instancePath + "/custom/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
               errors = _errs20;
               if (vErrors !== null) {
                 if (_errs20) {
@@ -14171,7 +14165,7 @@ function validate2194(data, { instancePath = "", parentData, parentDataProperty,
                   valid19 = valid19 || _valid8;
                   const _mark7 = errors;
                   if (!valid19) {
-                    const _chosen0 = func88(data26, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, vErrors, [_mark4, _mark5, _mark6, _mark7]);
+                    const _chosen0 = func87(data26, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, vErrors, [_mark4, _mark5, _mark6, _mark7]);
                     errors = _errs81;
                     if (vErrors !== null) {
                       if (_errs81) {
@@ -14215,7 +14209,7 @@ function validate2194(data, { instancePath = "", parentData, parentDataProperty,
             valid15 = valid15 || _valid4;
             const _mark8 = errors;
             if (!valid15) {
-              const _chosen1 = func88(data25, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
+              const _chosen1 = func87(data25, instancePath + "/custom/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3, _mark8]);
               errors = _errs68;
               if (vErrors !== null) {
                 if (_errs68) {
@@ -14405,7 +14399,7 @@ function validate2415(data, { instancePath = "", parentData, parentDataProperty,
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func88(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs23;
         if (vErrors !== null) {
           if (_errs23) {
@@ -14917,7 +14911,7 @@ function validate2415(data, { instancePath = "", parentData, parentDataProperty,
                   valid35 = valid35 || _valid12;
                   const _mark10 = errors;
                   if (!valid35) {
-                    const _chosen1 = func88(data31, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i3, vErrors, [_mark7, _mark8, _mark9, _mark10]);
+                    const _chosen1 = func87(data31, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i3, vErrors, [_mark7, _mark8, _mark9, _mark10]);
                     errors = _errs110;
                     if (vErrors !== null) {
                       if (_errs110) {
@@ -14961,7 +14955,7 @@ function validate2415(data, { instancePath = "", parentData, parentDataProperty,
             valid31 = valid31 || _valid8;
             const _mark11 = errors;
             if (!valid31) {
-              const _chosen2 = func88(data30, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark3, _mark4, _mark5, _mark6, _mark11]);
+              const _chosen2 = func87(data30, instancePath + "/custom/" + key6.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark3, _mark4, _mark5, _mark6, _mark11]);
               errors = _errs97;
               if (vErrors !== null) {
                 if (_errs97) {
@@ -15188,7 +15182,7 @@ function validate2427(data, { instancePath = "", parentData, parentDataProperty,
   valid0 = valid0 || _valid4;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -15320,7 +15314,7 @@ function validate311(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func88(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -21381,7 +21375,7 @@ function validate2482(data, { instancePath = "", parentData, parentDataProperty,
       valid12 = valid12 || _valid2;
       const _mark2 = errors;
       if (!valid12) {
-        const _chosen0 = func88(data11, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data11, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs35;
         if (vErrors !== null) {
           if (_errs35) {
@@ -21775,7 +21769,7 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func88(data2, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data2, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs10;
         if (vErrors !== null) {
           if (_errs10) {
@@ -21853,7 +21847,7 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -21921,7 +21915,7 @@ function validate461(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func88(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -22009,7 +22003,7 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -22056,7 +22050,7 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func88(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func87(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -22170,7 +22164,7 @@ function validate465(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func88(data3, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data3, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs12;
         if (vErrors !== null) {
           if (_errs12) {
@@ -22248,7 +22242,7 @@ function validate464(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -22335,7 +22329,7 @@ function validate470(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -22421,7 +22415,7 @@ function validate495(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -23179,7 +23173,7 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
         valid2 = valid2 || _valid2;
         const _mark3 = errors;
         if (!valid2) {
-          const _chosen0 = func88(data114, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func87(data114, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs117;
           if (vErrors !== null) {
             if (_errs117) {
@@ -23306,7 +23300,7 @@ function validate584(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -23558,7 +23552,7 @@ function validate597(data, { instancePath = "", parentData, parentDataProperty, 
       valid8 = valid8 || _valid2;
       const _mark2 = errors;
       if (!valid8) {
-        const _chosen0 = func88(data6, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data6, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -23684,7 +23678,7 @@ function validate600(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -23778,7 +23772,7 @@ function validate606(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -23865,7 +23859,7 @@ function validate610(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -23933,7 +23927,7 @@ function validate619(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func88(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -24021,7 +24015,7 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -24068,7 +24062,7 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func88(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func87(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -24154,7 +24148,7 @@ function validate645(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -24870,7 +24864,7 @@ function validate599(data, { instancePath = "", parentData, parentDataProperty, 
         valid2 = valid2 || _valid2;
         const _mark3 = errors;
         if (!valid2) {
-          const _chosen0 = func88(data107, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func87(data107, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs110;
           if (vErrors !== null) {
             if (_errs110) {
@@ -25016,7 +25010,7 @@ function validate735(data, { instancePath = "", parentData, parentDataProperty, 
         valid4 = valid4 || _valid2;
         const _mark2 = errors;
         if (!valid4) {
-          const _chosen0 = func88(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func87(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs7;
           if (vErrors !== null) {
             if (_errs7) {
@@ -28070,7 +28064,7 @@ function validate726(data, { instancePath = "", parentData, parentDataProperty, 
         valid222 = valid222 || _valid56;
         const _mark2 = errors;
         if (!valid222) {
-          const _chosen0 = func88(data157, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func87(data157, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs490;
           if (vErrors !== null) {
             if (_errs490) {
@@ -28199,7 +28193,7 @@ function validate782(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func88(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -28263,7 +28257,7 @@ function validate782(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid3;
       const _mark5 = errors;
       if (!valid4) {
-        const _chosen1 = func88(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
+        const _chosen1 = func87(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -28327,7 +28321,7 @@ function validate782(data, { instancePath = "", parentData, parentDataProperty, 
       valid6 = valid6 || _valid5;
       const _mark8 = errors;
       if (!valid6) {
-        const _chosen2 = func88(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
+        const _chosen2 = func87(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
         errors = _errs21;
         if (vErrors !== null) {
           if (_errs21) {
@@ -28391,7 +28385,7 @@ function validate782(data, { instancePath = "", parentData, parentDataProperty, 
       valid8 = valid8 || _valid7;
       const _mark11 = errors;
       if (!valid8) {
-        const _chosen3 = func88(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
+        const _chosen3 = func87(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
         errors = _errs29;
         if (vErrors !== null) {
           if (_errs29) {
@@ -28864,7 +28858,7 @@ function validate842(data, { instancePath = "", parentData, parentDataProperty, 
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func88(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs3;
         if (vErrors !== null) {
           if (_errs3) {
@@ -29276,7 +29270,7 @@ function validate890(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -29703,7 +29697,7 @@ function validate948(data, { instancePath = "", parentData, parentDataProperty, 
       valid3 = valid3 || _valid1;
       const _mark2 = errors;
       if (!valid3) {
-        const _chosen0 = func88(data1, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data1, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs7;
         if (vErrors !== null) {
           if (_errs7) {
@@ -29799,7 +29793,7 @@ function validate947(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -30260,7 +30254,7 @@ function validate1007(data, { instancePath = "", parentData, parentDataProperty,
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -30412,7 +30406,7 @@ function validate1017(data, { instancePath = "", parentData, parentDataProperty,
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -31139,7 +31133,7 @@ function validate1015(data, { instancePath = "", parentData, parentDataProperty,
         valid3 = valid3 || _valid2;
         const _mark2 = errors;
         if (!valid3) {
-          const _chosen0 = func88(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func87(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -31666,7 +31660,7 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
   valid0 = valid0 || _valid4;
   const _mark4 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
+    const _chosen0 = func87(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -32231,7 +32225,7 @@ function validate1152(data, { instancePath = "", parentData, parentDataProperty,
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func88(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs3;
         if (vErrors !== null) {
           if (_errs3) {
@@ -32308,7 +32302,7 @@ function validate1152(data, { instancePath = "", parentData, parentDataProperty,
       valid4 = valid4 || _valid4;
       const _mark6 = errors;
       if (!valid4) {
-        const _chosen1 = func88(data2, instancePath + "/missing", vErrors, [_mark3, _mark4, _mark5, _mark6]);
+        const _chosen1 = func87(data2, instancePath + "/missing", vErrors, [_mark3, _mark4, _mark5, _mark6]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -32834,7 +32828,7 @@ function validate1170(data, { instancePath = "", parentData, parentDataProperty,
           valid4 = valid4 || _valid1;
           const _mark2 = errors;
           if (!valid4) {
-            const _chosen0 = func88(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
+            const _chosen0 = func87(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
             errors = _errs15;
             if (vErrors !== null) {
               if (_errs15) {
@@ -32898,7 +32892,7 @@ function validate1170(data, { instancePath = "", parentData, parentDataProperty,
           valid6 = valid6 || _valid3;
           const _mark5 = errors;
           if (!valid6) {
-            const _chosen1 = func88(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
+            const _chosen1 = func87(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
             errors = _errs23;
             if (vErrors !== null) {
               if (_errs23) {
@@ -33280,7 +33274,7 @@ function validate2493(data, { instancePath = "", parentData, parentDataProperty,
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func88(data7, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func87(data7, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs12;
         if (vErrors !== null) {
           if (_errs12) {
