@@ -1250,6 +1250,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [],
       content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
     },
+    409: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
+    },
     429: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1306,6 +1311,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
     },
     408: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
+    },
+    409: {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
@@ -1380,6 +1390,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
     },
     408: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
+    },
+    409: {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem, 'application/vnd.elasticsearch+json': checks.checkElasticFailure },
@@ -2008,6 +2023,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    409: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
     412: {
       mediaType: 'application/problem+json',
       headers: [
@@ -2320,6 +2340,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    409: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
     412: {
       mediaType: 'application/problem+json',
       headers: [
@@ -2387,6 +2412,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    409: {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
@@ -2668,6 +2698,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    409: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
     429: {
       mediaType: 'application/problem+json',
       headers: [
@@ -2725,6 +2760,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    409: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
     429: {
       mediaType: 'application/problem+json',
       headers: [
@@ -2778,6 +2818,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    409: {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
@@ -3050,6 +3095,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    409: {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },

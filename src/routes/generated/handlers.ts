@@ -17,7 +17,7 @@ export interface Requests {
   listPlans: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly org?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['org']>; readonly planType?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['planType']>; readonly objectId?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['objectId']>; readonly planYear?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['planYear']>; readonly state?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['state']>; readonly market?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['market']>; readonly metalLevel?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['metalLevel']>; readonly issuer?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['issuer']>; readonly attribute?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['attribute']>; readonly variant?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['variant']>; readonly validOn?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['validOn']>; readonly county?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['county']>; readonly zipCode?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['zipCode']>; readonly age?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['age']>; readonly tobaccoAge?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['tobaccoAge']>; readonly premiumMax?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['premiumMax']>; readonly service?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['service']>; readonly serviceName?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['serviceName']>; readonly q?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['q']>; readonly copayMin?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['copayMin']>; readonly copayMax?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['copayMax']>; readonly deductibleMin?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['deductibleMin']>; readonly deductibleMax?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['deductibleMax']>; readonly outOfPocketLimitMin?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['outOfPocketLimitMin']>; readonly outOfPocketLimitMax?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['outOfPocketLimitMax']>; readonly serviceCopayMin?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['serviceCopayMin']>; readonly serviceCopayMax?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['serviceCopayMax']>; readonly serviceDeductibleMin?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['serviceDeductibleMin']>; readonly serviceDeductibleMax?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['serviceDeductibleMax']>; readonly createdFrom?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['createdFrom']>; readonly createdTo?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['createdTo']>; readonly sort: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['sort']>; readonly include?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['include']>; readonly facets?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['facets']>; readonly limit: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['cursor']>; readonly custom?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['custom']>; readonly customSort?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['customSort']>; readonly customWords?: NonNullable<NonNullable<operations['listPlans']['parameters']['query']>['customWords']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPlans']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPlans']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listPlans']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -28,7 +28,7 @@ export interface Requests {
   createPlan: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly isDryRun: NonNullable<NonNullable<operations['createPlan']['parameters']['query']>['isDryRun']>; };
-    readonly headers: { readonly 'idempotency-key'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Change-Set']>; };
+    readonly headers: { readonly 'idempotency-key'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Change-Set']>; readonly organization?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Organization']>; };
     readonly body: operations['createPlan']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -39,7 +39,7 @@ export interface Requests {
   suggest: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly prefix: operations['suggest']['parameters']['query']['prefix']; readonly limit: NonNullable<operations['suggest']['parameters']['query']['limit']>; readonly include?: NonNullable<operations['suggest']['parameters']['query']['include']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['suggest']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -50,7 +50,7 @@ export interface Requests {
   createQuote: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['createQuote']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['createQuote']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['createQuote']['parameters']['header']>['Organization']>; };
     readonly body: operations['createQuote']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -61,7 +61,7 @@ export interface Requests {
   createGroupQuote: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['createGroupQuote']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['createGroupQuote']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['createGroupQuote']['parameters']['header']>['Organization']>; };
     readonly body: operations['createGroupQuote']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -72,7 +72,7 @@ export interface Requests {
   findPlaces: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly q: operations['findPlaces']['parameters']['query']['q']; readonly limit: NonNullable<operations['findPlaces']['parameters']['query']['limit']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['findPlaces']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['findPlaces']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['findPlaces']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -83,7 +83,7 @@ export interface Requests {
   searchPlans: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchPlans']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchPlans']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['searchPlans']['parameters']['header']>['Organization']>; };
     readonly body: operations['searchPlans']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -94,7 +94,7 @@ export interface Requests {
   searchPlanIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['default_operator']>; readonly size?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['size']>; readonly from?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['from']>; readonly sort?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['sort']>; readonly track_total_hits?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['track_total_hits']>; readonly scroll?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['scroll']>; readonly _source?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['_source']>; readonly _source_includes?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['_source_includes']>; readonly _source_excludes?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['_source_excludes']>; readonly _source_exclude_vectors?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['_source_exclude_vectors']>; readonly filter_path?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['filter_path']>; readonly batched_reduce_size?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['batched_reduce_size']>; readonly max_concurrent_shard_requests?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['max_concurrent_shard_requests']>; readonly pre_filter_shard_size?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['pre_filter_shard_size']>; readonly request_cache?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['request_cache']>; readonly ccs_minimize_roundtrips?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['ccs_minimize_roundtrips']>; readonly timeout?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['timeout']>; readonly preference?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['searchPlanIndex']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['searchPlanIndex']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -107,7 +107,7 @@ export interface Requests {
   listPlanIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['default_operator']>; readonly size?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['size']>; readonly from?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['from']>; readonly sort?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['sort']>; readonly track_total_hits?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['track_total_hits']>; readonly scroll?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['scroll']>; readonly _source?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['_source']>; readonly _source_includes?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['_source_includes']>; readonly _source_excludes?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['_source_excludes']>; readonly _source_exclude_vectors?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['_source_exclude_vectors']>; readonly filter_path?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['filter_path']>; readonly batched_reduce_size?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['batched_reduce_size']>; readonly max_concurrent_shard_requests?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['max_concurrent_shard_requests']>; readonly pre_filter_shard_size?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['pre_filter_shard_size']>; readonly request_cache?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['request_cache']>; readonly ccs_minimize_roundtrips?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['ccs_minimize_roundtrips']>; readonly timeout?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['timeout']>; readonly preference?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -120,7 +120,7 @@ export interface Requests {
   countPlanIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['default_operator']>; readonly filter_path?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['filter_path']>; readonly preference?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['countPlanIndex']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['countPlanIndex']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -133,7 +133,7 @@ export interface Requests {
   countWholePlanIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['default_operator']>; readonly filter_path?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['filter_path']>; readonly preference?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -146,7 +146,7 @@ export interface Requests {
   multiSearch: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['pretty']>; readonly filter_path?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['filter_path']>; readonly max_concurrent_searches?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['max_concurrent_searches']>; readonly max_concurrent_shard_requests?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['max_concurrent_shard_requests']>; readonly ccs_minimize_roundtrips?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['ccs_minimize_roundtrips']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['multiSearch']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['multiSearch']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['multiSearch']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/x-ndjson'; readonly value: operations['multiSearch']['requestBody']['content']['application/x-ndjson'] } | { readonly type: 'application/vnd.elasticsearch+x-ndjson'; readonly value: operations['multiSearch']['requestBody']['content']['application/vnd.elasticsearch+x-ndjson'] } | { readonly type: 'application/json'; readonly value: operations['multiSearch']['requestBody']['content']['application/json'] };
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -159,7 +159,7 @@ export interface Requests {
   multiSearchPlanIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['pretty']>; readonly filter_path?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['filter_path']>; readonly max_concurrent_searches?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['max_concurrent_searches']>; readonly max_concurrent_shard_requests?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['max_concurrent_shard_requests']>; readonly ccs_minimize_roundtrips?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['ccs_minimize_roundtrips']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/x-ndjson'; readonly value: operations['multiSearchPlanIndex']['requestBody']['content']['application/x-ndjson'] } | { readonly type: 'application/vnd.elasticsearch+x-ndjson'; readonly value: operations['multiSearchPlanIndex']['requestBody']['content']['application/vnd.elasticsearch+x-ndjson'] } | { readonly type: 'application/json'; readonly value: operations['multiSearchPlanIndex']['requestBody']['content']['application/json'] };
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -172,7 +172,7 @@ export interface Requests {
   searchAnyIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['default_operator']>; readonly size?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['size']>; readonly from?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['from']>; readonly sort?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['sort']>; readonly track_total_hits?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['track_total_hits']>; readonly scroll?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['scroll']>; readonly _source?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['_source']>; readonly _source_includes?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['_source_includes']>; readonly _source_excludes?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['_source_excludes']>; readonly _source_exclude_vectors?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['_source_exclude_vectors']>; readonly filter_path?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['filter_path']>; readonly batched_reduce_size?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['batched_reduce_size']>; readonly max_concurrent_shard_requests?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['max_concurrent_shard_requests']>; readonly pre_filter_shard_size?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['pre_filter_shard_size']>; readonly request_cache?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['request_cache']>; readonly ccs_minimize_roundtrips?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['ccs_minimize_roundtrips']>; readonly timeout?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['timeout']>; readonly preference?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['searchAnyIndex']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['searchAnyIndex']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['searchAnyIndex']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -185,7 +185,7 @@ export interface Requests {
   listAnyIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['default_operator']>; readonly size?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['size']>; readonly from?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['from']>; readonly sort?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['sort']>; readonly track_total_hits?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['track_total_hits']>; readonly scroll?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['scroll']>; readonly _source?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['_source']>; readonly _source_includes?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['_source_includes']>; readonly _source_excludes?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['_source_excludes']>; readonly _source_exclude_vectors?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['_source_exclude_vectors']>; readonly filter_path?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['filter_path']>; readonly batched_reduce_size?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['batched_reduce_size']>; readonly max_concurrent_shard_requests?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['max_concurrent_shard_requests']>; readonly pre_filter_shard_size?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['pre_filter_shard_size']>; readonly request_cache?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['request_cache']>; readonly ccs_minimize_roundtrips?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['ccs_minimize_roundtrips']>; readonly timeout?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['timeout']>; readonly preference?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listAnyIndex']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -198,7 +198,7 @@ export interface Requests {
   countAnyIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['default_operator']>; readonly filter_path?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['filter_path']>; readonly preference?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['countAnyIndex']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['countAnyIndex']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['countAnyIndex']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -211,7 +211,7 @@ export interface Requests {
   countWholeAnyIndex: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['pretty']>; readonly q?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['q']>; readonly df?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['df']>; readonly default_operator?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['default_operator']>; readonly filter_path?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['filter_path']>; readonly preference?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['preference']>; readonly ignore_unavailable?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['ignore_unavailable']>; readonly ignore_throttled?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['ignore_throttled']>; readonly allow_no_indices?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['allow_no_indices']>; readonly expand_wildcards?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['query']>['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['countWholeAnyIndex']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -224,7 +224,7 @@ export interface Requests {
   getPlanDocument: {
     readonly params: { readonly id: operations['getPlanDocument']['parameters']['path']['id']; };
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['pretty']>; readonly _source?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['_source']>; readonly _source_includes?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['_source_includes']>; readonly _source_excludes?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['_source_excludes']>; readonly _source_exclude_vectors?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['_source_exclude_vectors']>; readonly filter_path?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['filter_path']>; readonly preference?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['preference']>; readonly realtime?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['query']>['realtime']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getPlanDocument']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -237,7 +237,7 @@ export interface Requests {
   getPlanDocuments: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['pretty']>; readonly _source?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['_source']>; readonly _source_includes?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['_source_includes']>; readonly _source_excludes?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['_source_excludes']>; readonly _source_exclude_vectors?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['_source_exclude_vectors']>; readonly filter_path?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['filter_path']>; readonly preference?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['preference']>; readonly realtime?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['query']>['realtime']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getPlanDocuments']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['getPlanDocuments']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['getPlanDocuments']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -250,7 +250,7 @@ export interface Requests {
   getAnyDocuments: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['pretty']>; readonly _source?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['_source']>; readonly _source_includes?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['_source_includes']>; readonly _source_excludes?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['_source_excludes']>; readonly _source_exclude_vectors?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['_source_exclude_vectors']>; readonly filter_path?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['filter_path']>; readonly preference?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['preference']>; readonly realtime?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['query']>['realtime']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getAnyDocuments']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['getAnyDocuments']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['getAnyDocuments']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -263,7 +263,7 @@ export interface Requests {
   continueScroll: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['continueScroll']['parameters']['query']>['pretty']>; readonly filter_path?: NonNullable<NonNullable<operations['continueScroll']['parameters']['query']>['filter_path']>; readonly scroll?: NonNullable<NonNullable<operations['continueScroll']['parameters']['query']>['scroll']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['continueScroll']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['continueScroll']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['continueScroll']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -276,7 +276,7 @@ export interface Requests {
   closeScroll: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['closeScroll']['parameters']['query']>['pretty']>; readonly filter_path?: NonNullable<NonNullable<operations['closeScroll']['parameters']['query']>['filter_path']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['closeScroll']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['closeScroll']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['closeScroll']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -289,7 +289,7 @@ export interface Requests {
   openPointInTime: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<operations['openPointInTime']['parameters']['query']['pretty']>; readonly filter_path?: NonNullable<operations['openPointInTime']['parameters']['query']['filter_path']>; readonly keep_alive: operations['openPointInTime']['parameters']['query']['keep_alive']; readonly preference?: NonNullable<operations['openPointInTime']['parameters']['query']['preference']>; readonly ignore_unavailable?: NonNullable<operations['openPointInTime']['parameters']['query']['ignore_unavailable']>; readonly expand_wildcards?: NonNullable<operations['openPointInTime']['parameters']['query']['expand_wildcards']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['openPointInTime']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['openPointInTime']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['openPointInTime']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['openPointInTime']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['openPointInTime']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -302,7 +302,7 @@ export interface Requests {
   closePointInTime: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly pretty?: NonNullable<NonNullable<operations['closePointInTime']['parameters']['query']>['pretty']>; readonly filter_path?: NonNullable<NonNullable<operations['closePointInTime']['parameters']['query']>['filter_path']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['closePointInTime']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['closePointInTime']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['closePointInTime']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -341,7 +341,7 @@ export interface Requests {
   findPlanFields: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly fields?: NonNullable<NonNullable<operations['findPlanFields']['parameters']['query']>['fields']>; readonly filter_path?: NonNullable<NonNullable<operations['findPlanFields']['parameters']['query']>['filter_path']>; readonly pretty?: NonNullable<NonNullable<operations['findPlanFields']['parameters']['query']>['pretty']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['findPlanFields']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['findPlanFields']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['findPlanFields']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['findPlanFields']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['findPlanFields']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -354,7 +354,7 @@ export interface Requests {
   listPlanFields: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly fields?: NonNullable<NonNullable<operations['listPlanFields']['parameters']['query']>['fields']>; readonly filter_path?: NonNullable<NonNullable<operations['listPlanFields']['parameters']['query']>['filter_path']>; readonly pretty?: NonNullable<NonNullable<operations['listPlanFields']['parameters']['query']>['pretty']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPlanFields']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPlanFields']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listPlanFields']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -367,7 +367,7 @@ export interface Requests {
   getPlan: {
     readonly params: { readonly objectId: operations['getPlan']['parameters']['path']['objectId']; };
     readonly query: { readonly asOf?: NonNullable<NonNullable<operations['getPlan']['parameters']['query']>['asOf']>; };
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['If-None-Match']>; readonly 'change-token'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['Change-Token']>; readonly 'cache-control'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['Cache-Control']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['If-None-Match']>; readonly 'change-token'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['Change-Token']>; readonly 'cache-control'?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['Cache-Control']>; readonly organization?: NonNullable<NonNullable<operations['getPlan']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -378,7 +378,7 @@ export interface Requests {
   replacePlan: {
     readonly params: { readonly objectId: operations['replacePlan']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Change-Set']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Change-Set']>; readonly organization?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Organization']>; };
     readonly body: operations['replacePlan']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -389,7 +389,7 @@ export interface Requests {
   patchPlan: {
     readonly params: { readonly objectId: operations['patchPlan']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Change-Set']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Change-Set']>; readonly organization?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Organization']>; };
     readonly body: { readonly type: 'application/json'; readonly value: operations['patchPlan']['requestBody']['content']['application/json'] } | { readonly type: 'application/merge-patch+json'; readonly value: operations['patchPlan']['requestBody']['content']['application/merge-patch+json'] } | { readonly type: 'application/json-patch+json'; readonly value: operations['patchPlan']['requestBody']['content']['application/json-patch+json'] };
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -400,7 +400,7 @@ export interface Requests {
   deletePlan: {
     readonly params: { readonly objectId: operations['deletePlan']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Change-Set']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Change-Set']>; readonly organization?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -411,7 +411,7 @@ export interface Requests {
   listRevisions: {
     readonly params: { readonly objectId: operations['listRevisions']['parameters']['path']['objectId']; };
     readonly query: { readonly limit: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['cursor']>; readonly hasChangeSets: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['hasChangeSets']>; readonly hasLinks?: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['hasLinks']>; readonly hasNames?: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['hasNames']>; readonly ancestorsOf?: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['ancestorsOf']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listRevisions']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listRevisions']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listRevisions']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -422,7 +422,7 @@ export interface Requests {
   getRevision: {
     readonly params: { readonly objectId: operations['getRevision']['parameters']['path']['objectId']; readonly revision: operations['getRevision']['parameters']['path']['revision']; };
     readonly query: { readonly hasLinks?: NonNullable<NonNullable<operations['getRevision']['parameters']['query']>['hasLinks']>; readonly hasNames?: NonNullable<NonNullable<operations['getRevision']['parameters']['query']>['hasNames']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getRevision']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -433,7 +433,7 @@ export interface Requests {
   getBase: {
     readonly params: { readonly objectId: operations['getBase']['parameters']['path']['objectId']; readonly revision: operations['getBase']['parameters']['path']['revision']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getBase']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -444,7 +444,7 @@ export interface Requests {
   undoRevision: {
     readonly params: { readonly objectId: operations['undoRevision']['parameters']['path']['objectId']; readonly revision: operations['undoRevision']['parameters']['path']['revision']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['If-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Change-Set']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['If-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Change-Set']>; readonly organization?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -455,7 +455,7 @@ export interface Requests {
   getDifference: {
     readonly params: { readonly objectId: operations['getDifference']['parameters']['path']['objectId']; };
     readonly query: { readonly from?: NonNullable<NonNullable<operations['getDifference']['parameters']['query']>['from']>; readonly to?: NonNullable<NonNullable<operations['getDifference']['parameters']['query']>['to']>; readonly with?: NonNullable<NonNullable<operations['getDifference']['parameters']['query']>['with']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getDifference']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -466,7 +466,7 @@ export interface Requests {
   getFindings: {
     readonly params: { readonly objectId: operations['getFindings']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getFindings']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -477,7 +477,7 @@ export interface Requests {
   getIndexing: {
     readonly params: { readonly objectId: operations['getIndexing']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getIndexing']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -488,7 +488,7 @@ export interface Requests {
   createTransaction: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly isDryRun: NonNullable<NonNullable<operations['createTransaction']['parameters']['query']>['isDryRun']>; };
-    readonly headers: { readonly 'idempotency-key'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Reason']>; readonly 'change-set'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Set']>; readonly prefer?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Prefer']>; readonly 'change-token'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'idempotency-key'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Reason']>; readonly 'change-set'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Set']>; readonly prefer?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Prefer']>; readonly 'change-token'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Organization']>; };
     readonly body: operations['createTransaction']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -499,7 +499,7 @@ export interface Requests {
   listChangeSets: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly org?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['org']>; readonly from?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['from']>; readonly to?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['to']>; readonly actor?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['actor']>; readonly person?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['person']>; readonly objectId?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['objectId']>; readonly isUndo?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['isUndo']>; readonly hasNames?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['hasNames']>; readonly hasGap?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['hasGap']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -510,7 +510,7 @@ export interface Requests {
   listAllRevisions: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly org?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['org']>; readonly from?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['from']>; readonly to?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['to']>; readonly changeSet?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['changeSet']>; readonly isSingle: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['isSingle']>; readonly operation?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['operation']>; readonly objectId?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['objectId']>; readonly limit: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['cursor']>; readonly hasLinks?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['hasLinks']>; readonly hasNames?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['hasNames']>; readonly actor?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['actor']>; readonly person?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['person']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -521,7 +521,7 @@ export interface Requests {
   getObject: {
     readonly params: { readonly objectId: operations['getObject']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['getObject']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['getObject']['parameters']['header']>['If-None-Match']>; readonly 'change-token'?: NonNullable<NonNullable<operations['getObject']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['getObject']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['getObject']['parameters']['header']>['If-None-Match']>; readonly 'change-token'?: NonNullable<NonNullable<operations['getObject']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['getObject']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -532,7 +532,7 @@ export interface Requests {
   getMarket: {
     readonly params: { readonly state: operations['getMarket']['parameters']['path']['state']; readonly planYear: operations['getMarket']['parameters']['path']['planYear']; };
     readonly query: { readonly org?: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['org']>; readonly hasOptionalPlans: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['hasOptionalPlans']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['getMarket']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['getMarket']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['getMarket']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -543,7 +543,7 @@ export interface Requests {
   declareMarket: {
     readonly params: { readonly state: operations['declareMarket']['parameters']['path']['state']; readonly planYear: operations['declareMarket']['parameters']['path']['planYear']; };
     readonly query: { readonly org?: NonNullable<NonNullable<operations['declareMarket']['parameters']['query']>['org']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['declareMarket']['parameters']['header']>['Organization']>; };
     readonly body: operations['declareMarket']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -554,7 +554,7 @@ export interface Requests {
   listPositions: {
     readonly params: { readonly state: operations['listPositions']['parameters']['path']['state']; readonly planYear: operations['listPositions']['parameters']['path']['planYear']; };
     readonly query: { readonly age: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['age']>; readonly market: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['market']>; readonly quarter?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['quarter']>; readonly exchange: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['exchange']>; readonly metalLevel?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['metalLevel']>; readonly county?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['county']>; readonly whatIfIssuer?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['whatIfIssuer']>; readonly whatIfPercent?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['whatIfPercent']>; readonly org?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['org']>; };
-    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPositions']['parameters']['header']>['Change-Token']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPositions']['parameters']['header']>['Change-Token']>; readonly organization?: NonNullable<NonNullable<operations['listPositions']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -565,7 +565,7 @@ export interface Requests {
   replaceDrugLists: {
     readonly params: { readonly state: operations['replaceDrugLists']['parameters']['path']['state']; readonly planYear: operations['replaceDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['replaceDrugLists']['parameters']['path']['issuerId']; };
     readonly query: { readonly org?: NonNullable<NonNullable<operations['replaceDrugLists']['parameters']['query']>['org']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['replaceDrugLists']['parameters']['header']>['Organization']>; };
     readonly body: operations['replaceDrugLists']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -576,7 +576,7 @@ export interface Requests {
   getDrugLists: {
     readonly params: { readonly state: operations['getDrugLists']['parameters']['path']['state']; readonly planYear: operations['getDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['getDrugLists']['parameters']['path']['issuerId']; };
     readonly query: { readonly org?: NonNullable<NonNullable<operations['getDrugLists']['parameters']['query']>['org']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getDrugLists']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -587,7 +587,7 @@ export interface Requests {
   getDrugNames: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly org?: NonNullable<NonNullable<operations['getDrugNames']['parameters']['query']>['org']>; };
-    readonly headers: { readonly 'if-none-match'?: NonNullable<NonNullable<operations['getDrugNames']['parameters']['header']>['If-None-Match']>; readonly 'accept-encoding'?: NonNullable<NonNullable<operations['getDrugNames']['parameters']['header']>['Accept-Encoding']>; };
+    readonly headers: { readonly 'if-none-match'?: NonNullable<NonNullable<operations['getDrugNames']['parameters']['header']>['If-None-Match']>; readonly 'accept-encoding'?: NonNullable<NonNullable<operations['getDrugNames']['parameters']['header']>['Accept-Encoding']>; readonly organization?: NonNullable<NonNullable<operations['getDrugNames']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -598,7 +598,7 @@ export interface Requests {
   replaceDrugNames: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly org?: NonNullable<NonNullable<operations['replaceDrugNames']['parameters']['query']>['org']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['replaceDrugNames']['parameters']['header']>['Organization']>; };
     readonly body: operations['replaceDrugNames']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -609,7 +609,7 @@ export interface Requests {
   changes: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly since?: NonNullable<NonNullable<operations['changes']['parameters']['query']>['since']>; readonly limit: NonNullable<NonNullable<operations['changes']['parameters']['query']>['limit']>; readonly hasChangeSets: NonNullable<NonNullable<operations['changes']['parameters']['query']>['hasChangeSets']>; };
-    readonly headers: { readonly 'last-event-id'?: NonNullable<NonNullable<operations['changes']['parameters']['header']>['Last-Event-ID']>; };
+    readonly headers: { readonly 'last-event-id'?: NonNullable<NonNullable<operations['changes']['parameters']['header']>['Last-Event-ID']>; readonly organization?: NonNullable<NonNullable<operations['changes']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
@@ -622,7 +622,7 @@ export interface Requests {
   getManifest: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly limit: NonNullable<NonNullable<operations['getManifest']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['getManifest']['parameters']['query']>['cursor']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['getManifest']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -732,7 +732,7 @@ export interface Requests {
   importPlans: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly existing: NonNullable<NonNullable<operations['importPlans']['parameters']['query']>['existing']>; readonly hasToken: NonNullable<NonNullable<operations['importPlans']['parameters']['query']>['hasToken']>; };
-    readonly headers: { readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Change-Set']>; };
+    readonly headers: { readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Change-Set']>; readonly organization?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Organization']>; };
     readonly body: Incoming;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -743,7 +743,7 @@ export interface Requests {
   exportPlans: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly hasMarks: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['hasMarks']>; readonly hasRevisions: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['hasRevisions']>; readonly from?: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['from']>; readonly state?: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['state']>; readonly planYear?: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['planYear']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly organization?: NonNullable<NonNullable<operations['exportPlans']['parameters']['header']>['Organization']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -828,7 +828,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['createPlan']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
-    | ProblemAnswer<'already-exists' | 'object-owned', Only<{ readonly etag?: NonNullable<operations['createPlan']['responses'][409]['headers']['ETag']> }>>
+    | ProblemAnswer<'already-exists' | 'object-owned' | 'ambiguous-id', Only<{ readonly etag?: NonNullable<operations['createPlan']['responses'][409]['headers']['ETag']> }>>
     | ProblemAnswer<'body-too-large' | 'too-many-plans', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'invalid-body' | 'idempotency-key-reused', Only<NoHeaders>>
@@ -1026,6 +1026,7 @@ export interface Answers {
     | { readonly status: 404; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['getPlanDocument']['responses'][404]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['getPlanDocument']['responses'][404]['headers']['Warning']> }>; readonly type: 'application/json'; readonly body: Body<operations['getPlanDocument']['responses'][404]['content']['application/json']> }
     | { readonly status: 404; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['getPlanDocument']['responses'][404]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['getPlanDocument']['responses'][404]['headers']['Warning']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['getPlanDocument']['responses'][404]['content']['application/vnd.elasticsearch+json']> }
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getPlanDocument']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getPlanDocument']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getPlanDocument']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getPlanDocument']['responses'][503]['headers']['Retry-After'] }>>;
@@ -1037,6 +1038,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getPlanDocuments']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'body-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['getPlanDocuments']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['getPlanDocuments']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['getPlanDocuments']['responses'][415]['headers']['Accept-Post']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getPlanDocuments']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getPlanDocuments']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getPlanDocuments']['responses'][429]['headers']['RateLimit-Policy']> }>>
@@ -1050,6 +1052,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getAnyDocuments']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'body-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['getAnyDocuments']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['getAnyDocuments']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['getAnyDocuments']['responses'][415]['headers']['Accept-Post']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getAnyDocuments']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getAnyDocuments']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getAnyDocuments']['responses'][429]['headers']['RateLimit-Policy']> }>>
@@ -1159,6 +1162,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getPlan']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['getPlan']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getPlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getPlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getPlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
@@ -1173,7 +1177,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
-    | ProblemAnswer<'object-owned', Only<NoHeaders>>
+    | ProblemAnswer<'object-owned' | 'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['replacePlan']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'body-too-large' | 'too-many-plans', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept-Patch']> }>>
@@ -1191,7 +1195,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
-    | ProblemAnswer<'object-owned' | 'patch-test-failed', Only<NoHeaders>>
+    | ProblemAnswer<'object-owned' | 'patch-test-failed' | 'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['patchPlan']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'body-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['patchPlan']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['patchPlan']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['patchPlan']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['patchPlan']['responses'][415]['headers']['Accept-Patch']> }>>
@@ -1207,6 +1211,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['deletePlan']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['deletePlan']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'precondition-required', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['deletePlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['deletePlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['deletePlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
@@ -1219,6 +1224,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listRevisions']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listRevisions']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listRevisions']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listRevisions']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listRevisions']['responses'][503]['headers']['Retry-After'] }>>;
@@ -1251,7 +1257,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['undoRevision']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
-    | ProblemAnswer<'undo-conflict' | 'object-owned', Only<NoHeaders>>
+    | ProblemAnswer<'undo-conflict' | 'object-owned' | 'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['undoRevision']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'too-many-plans', Only<NoHeaders>>
     | ProblemAnswer<'invalid-result', Only<NoHeaders>>
@@ -1266,6 +1272,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getDifference']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getDifference']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getDifference']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getDifference']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getDifference']['responses'][503]['headers']['Retry-After'] }>>;
@@ -1276,6 +1283,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org' | 'insurance-off', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getFindings']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getFindings']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getFindings']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getFindings']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getFindings']['responses'][503]['headers']['Retry-After'] }>>;
@@ -1286,6 +1294,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getIndexing']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][503]['headers']['Retry-After'] }>>;
@@ -1297,7 +1306,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
-    | ProblemAnswer<'already-exists' | 'object-owned' | 'undo-conflict', Only<NoHeaders>>
+    | ProblemAnswer<'already-exists' | 'object-owned' | 'undo-conflict' | 'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<NoHeaders>>
     | ProblemAnswer<'body-too-large' | 'too-many-plans', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept-Patch']> }>>
@@ -1331,6 +1340,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getObject']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'ambiguous-id', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['getObject']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getObject']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getObject']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getObject']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>

@@ -15,6 +15,7 @@ export const requestHeaders: readonly string[] = [
   'if-none-match',
   'last-event-id',
   'on-behalf-of',
+  'organization',
   'prefer',
 ];
 

@@ -43,6 +43,7 @@ export const listPlansInput = {
     { in: 'query', name: 'custom', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryCustom },
     { in: 'query', name: 'customSort', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryCustomSort },
     { in: 'query', name: 'customWords', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCustomWords },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -54,6 +55,7 @@ export const createPlanInput = {
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanInput }, bulk: 'POST /v1/imports' },
 } as const;
@@ -63,12 +65,14 @@ export const suggestInput = {
     { in: 'query', name: 'prefix', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
     { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 10, check: checks.checkSuggestQueryLimit },
     { in: 'query', name: 'include', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkSuggestQueryInclude },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
 export const createQuoteInput = {
   parameters: [
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkQuoteRequest }, maxBytes: 393216, bulk: 'POST /v1/imports' },
 } as const;
@@ -76,6 +80,7 @@ export const createQuoteInput = {
 export const createGroupQuoteInput = {
   parameters: [
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkGroupQuoteRequest }, maxBytes: 2097152, bulk: 'POST /v1/imports' },
 } as const;
@@ -85,12 +90,14 @@ export const findPlacesInput = {
     { in: 'query', name: 'q', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
     { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 10, check: checks.checkFindPlacesQueryLimit },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
 export const searchPlansInput = {
   parameters: [
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkSearchRequest }, bulk: 'POST /v1/imports' },
 } as const;
@@ -125,6 +132,7 @@ export const searchPlanIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanSearch, 'application/vnd.elasticsearch+json': checks.checkPlanSearch }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -159,6 +167,7 @@ export const listPlanIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -175,6 +184,7 @@ export const countPlanIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanSearch, 'application/vnd.elasticsearch+json': checks.checkPlanSearch }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -192,6 +202,7 @@ export const countWholePlanIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -205,6 +216,7 @@ export const multiSearchInput = {
     { in: 'query', name: 'max_concurrent_searches', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkElasticBatchedReduceSize },
     { in: 'query', name: 'max_concurrent_shard_requests', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkElasticBatchedReduceSize },
     { in: 'query', name: 'ccs_minimize_roundtrips', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/x-ndjson': checks.checkPlanSearchLines, 'application/vnd.elasticsearch+x-ndjson': checks.checkPlanSearchLines, 'application/json': checks.checkPlanSearchLines }, maxBytes: 131072, isText: true, bulk: 'POST /v1/imports' },
 } as const;
@@ -219,6 +231,7 @@ export const multiSearchPlanIndexInput = {
     { in: 'query', name: 'max_concurrent_searches', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkElasticBatchedReduceSize },
     { in: 'query', name: 'max_concurrent_shard_requests', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkElasticBatchedReduceSize },
     { in: 'query', name: 'ccs_minimize_roundtrips', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/x-ndjson': checks.checkPlanSearchLines, 'application/vnd.elasticsearch+x-ndjson': checks.checkPlanSearchLines, 'application/json': checks.checkPlanSearchLines }, maxBytes: 131072, isText: true, bulk: 'POST /v1/imports' },
 } as const;
@@ -253,6 +266,7 @@ export const searchAnyIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanSearch, 'application/vnd.elasticsearch+json': checks.checkPlanSearch }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -287,6 +301,7 @@ export const listAnyIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -303,6 +318,7 @@ export const countAnyIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanSearch, 'application/vnd.elasticsearch+json': checks.checkPlanSearch }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -320,6 +336,7 @@ export const countWholeAnyIndexInput = {
     { in: 'query', name: 'ignore_throttled', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'allow_no_indices', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -334,6 +351,7 @@ export const getPlanDocumentInput = {
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'query', name: 'preference', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
     { in: 'query', name: 'realtime', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -347,6 +365,7 @@ export const getPlanDocumentsInput = {
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'query', name: 'preference', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
     { in: 'query', name: 'realtime', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkElasticOptions, 'application/vnd.elasticsearch+json': checks.checkElasticOptions }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -361,6 +380,7 @@ export const getAnyDocumentsInput = {
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'query', name: 'preference', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
     { in: 'query', name: 'realtime', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkElasticOptions, 'application/vnd.elasticsearch+json': checks.checkElasticOptions }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -370,6 +390,7 @@ export const continueScrollInput = {
     { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'query', name: 'scroll', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDuration },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkElasticOptions, 'application/vnd.elasticsearch+json': checks.checkElasticOptions }, maxBytes: 524288, bulk: 'POST /v1/imports' },
 } as const;
@@ -378,6 +399,7 @@ export const closeScrollInput = {
   parameters: [
     { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkElasticOptions, 'application/vnd.elasticsearch+json': checks.checkElasticOptions }, maxBytes: 524288 },
 } as const;
@@ -391,6 +413,7 @@ export const openPointInTimeInput = {
     { in: 'query', name: 'preference', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
     { in: 'query', name: 'ignore_unavailable', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'expand_wildcards', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticDf },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkElasticOptions, 'application/vnd.elasticsearch+json': checks.checkElasticOptions }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -399,6 +422,7 @@ export const closePointInTimeInput = {
   parameters: [
     { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkElasticOptions, 'application/vnd.elasticsearch+json': checks.checkElasticOptions }, maxBytes: 131072 },
 } as const;
@@ -425,6 +449,7 @@ export const findPlanFieldsInput = {
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanFieldsRequest, 'application/vnd.elasticsearch+json': checks.checkPlanFieldsRequest }, maxBytes: 131072, bulk: 'POST /v1/imports' },
 } as const;
@@ -435,6 +460,7 @@ export const listPlanFieldsInput = {
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -446,6 +472,7 @@ export const getPlanInput = {
     { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'header', name: 'cache-control', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -459,6 +486,7 @@ export const replacePlanInput = {
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanInput } },
 } as const;
@@ -473,6 +501,7 @@ export const patchPlanInput = {
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanMerge, 'application/merge-patch+json': checks.checkMergePatch, 'application/json-patch+json': checks.checkJsonPatch } },
 } as const;
@@ -487,6 +516,7 @@ export const deletePlanInput = {
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -500,6 +530,7 @@ export const listRevisionsInput = {
     { in: 'query', name: 'hasLinks', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
     { in: 'query', name: 'hasNames', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
     { in: 'query', name: 'ancestorsOf', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -509,6 +540,7 @@ export const getRevisionInput = {
     { in: 'path', name: 'revision', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
     { in: 'query', name: 'hasLinks', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
     { in: 'query', name: 'hasNames', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -516,6 +548,7 @@ export const getBaseInput = {
   parameters: [
     { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
     { in: 'path', name: 'revision', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -529,6 +562,7 @@ export const undoRevisionInput = {
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -538,18 +572,21 @@ export const getDifferenceInput = {
     { in: 'query', name: 'from', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
     { in: 'query', name: 'to', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
     { in: 'query', name: 'with', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
 export const getFindingsInput = {
   parameters: [
     { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
 export const getIndexingInput = {
   parameters: [
     { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -562,6 +599,7 @@ export const createTransactionInput = {
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCreateTransactionHeaderChangeToken },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkTransaction }, maxBytes: 2097152, bulk: 'POST /v1/imports' },
 } as const;
@@ -578,6 +616,7 @@ export const listChangeSetsInput = {
     { in: 'query', name: 'isUndo', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
     { in: 'query', name: 'hasNames', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
     { in: 'query', name: 'hasGap', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -597,6 +636,7 @@ export const listAllRevisionsInput = {
     { in: 'query', name: 'hasNames', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkHasLinks },
     { in: 'query', name: 'actor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHistoryActor },
     { in: 'query', name: 'person', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHistoryActor },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -606,6 +646,7 @@ export const getObjectInput = {
     { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
     { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -616,6 +657,7 @@ export const getMarketInput = {
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
     { in: 'query', name: 'hasOptionalPlans', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCreateTransactionHeaderChangeToken },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -624,6 +666,7 @@ export const declareMarketInput = {
     { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
     { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkMarketDeclaration } },
 } as const;
@@ -642,6 +685,7 @@ export const listPositionsInput = {
     { in: 'query', name: 'whatIfPercent', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkListPositionsQueryWhatIfPercent },
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -651,6 +695,7 @@ export const replaceDrugListsInput = {
     { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
     { in: 'path', name: 'issuerId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkDrugLists }, maxBytes: 4194304 },
 } as const;
@@ -661,6 +706,7 @@ export const getDrugListsInput = {
     { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
     { in: 'path', name: 'issuerId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -669,12 +715,14 @@ export const getDrugNamesInput = {
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
     { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
     { in: 'header', name: 'accept-encoding', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetDrugNamesHeaderAcceptEncoding },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
 export const replaceDrugNamesInput = {
   parameters: [
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkDrugNames }, maxBytes: 4194304 },
 } as const;
@@ -685,6 +733,7 @@ export const changesInput = {
     { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 100, check: checks.checkChangesLimit },
     { in: 'header', name: 'last-event-id', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'hasChangeSets', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -692,6 +741,7 @@ export const getManifestInput = {
   parameters: [
     { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 1000, check: checks.checkGetManifestQueryLimit },
     { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 
@@ -753,6 +803,7 @@ export const importPlansInput = {
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/x-ndjson': undefined }, bulk: 'POST /v1/imports' },
 } as const;
@@ -764,6 +815,7 @@ export const exportPlansInput = {
     { in: 'query', name: 'from', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'state', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkExportPlansQueryState },
     { in: 'query', name: 'planYear', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryPlanYear },
+    { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;
 

@@ -93,6 +93,12 @@ export const problems = {
     title: 'objectId already in use',
     detail: 'Give the objects in `errors` different objectIds, for example by prefixing them with the plan\'s ID.',
   },
+  'ambiguous-id': {
+    type: 'urn:planbase:problem:ambiguous-id',
+    status: 409,
+    title: 'Several organizations have this ID',
+    detail: 'Name the organization that you mean in the header `Organization`.',
+  },
   'rebuild-running': {
     type: 'urn:planbase:problem:rebuild-running',
     status: 409,

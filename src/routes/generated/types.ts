@@ -1334,6 +1334,8 @@ export interface components {
          * @example 1511222400000000
          */
         Position: string;
+        /** @description The name of an organization, encoded as by `encodeURIComponent`. */
+        EncodedOrg: string;
         /** @description Text of up to 500 characters, encoded as by `encodeURIComponent`. Only `%` and non-ASCII characters must be encoded. */
         HeaderText: string;
         /** @description What the client said about its change. Planbase does not verify it. */
@@ -1979,6 +1981,8 @@ export interface components {
         Manifest: {
             items: {
                 objectId: components["schemas"]["ObjectId"];
+                /** @description The plan's organization. Only for callers who may see all organizations. */
+                _org?: components["schemas"]["Org"];
                 revision: components["schemas"]["RevisionNumber"];
             }[];
             cursor?: components["schemas"]["NextCursor"];
@@ -3882,6 +3886,8 @@ export interface components {
                 isComplete: boolean;
                 items: {
                     objectId: components["schemas"]["ObjectId"];
+                    /** @description The plan's organization. Absent if the store no longer knows the plan. */
+                    _org?: components["schemas"]["Org"];
                     revision: components["schemas"]["RevisionNumber"];
                     reason: string;
                 }[];
@@ -3953,6 +3959,8 @@ export interface components {
              */
             state: "kept" | "redriving";
             objectId?: components["schemas"]["ObjectId"];
+            /** @description The plan's organization. Absent if the store no longer knows the plan. */
+            _org?: components["schemas"]["Org"];
             revision?: components["schemas"]["RevisionNumber"];
         };
         DeadLetter: {
@@ -3986,6 +3994,8 @@ export interface components {
              */
             state: "kept" | "redriving";
             objectId?: components["schemas"]["ObjectId"];
+            /** @description The plan's organization. Absent if the store no longer knows the plan. */
+            _org?: components["schemas"]["Org"];
             revision?: components["schemas"]["RevisionNumber"];
             message: components["schemas"]["DeadMessage"];
         };
@@ -5902,6 +5912,8 @@ export interface components {
              */
             instance?: string;
             owner?: components["schemas"]["ObjectId"];
+            /** @description Up to 20 organizations to choose from, if an ID is ambiguous. */
+            orgs?: components["schemas"]["Org"][];
             /** @description The counties to choose from, if the place in a quote is ambiguous. */
             counties?: {
                 county: components["schemas"]["County"];
@@ -6021,7 +6033,16 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The plan already exists (`already-exists`), or an `objectId` in it is already in use (`object-owned`); `errors` lists which. */
+        /** @description Several organizations have this ID, and you may see them all. Name one of `orgs` in the header `Organization`. */
+        Ambiguous: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The plan already exists (`already-exists`), or an `objectId` in it is already in use (`object-owned`); `errors` lists which. Or the request needs the header `Organization` (`ambiguous-id`). */
         Conflict: {
             headers: {
                 /** @description The entity tag of the stored plan, if it is identical to the one you sent. This means that an earlier attempt succeeded. */
@@ -6032,7 +6053,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description An `objectId` in the plan is already in use by another plan; `errors` lists which. */
+        /** @description An `objectId` in the plan is already in use by another plan; `errors` lists which. Or the request needs the header `Organization` (`ambiguous-id`). */
         Owned: {
             headers: {
                 [name: string]: unknown;
@@ -6041,7 +6062,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` operation in the patch failed. */
+        /** @description An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` operation in the patch failed. Or the request needs the header `Organization` (`ambiguous-id`). */
         OwnedOrFailedTest: {
             headers: {
                 [name: string]: unknown;
@@ -6050,7 +6071,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Later revisions changed the same values, or there is no earlier state to restore (`undo-conflict`); or an `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the conflicts. */
+        /** @description Later revisions changed the same values, or there is no earlier state to restore (`undo-conflict`); or an `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the conflicts. Or the request needs the header `Organization` (`ambiguous-id`). */
         OwnedOrContradicted: {
             headers: {
                 [name: string]: unknown;
@@ -6059,7 +6080,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description A new plan already exists (`already-exists`), an `objectId` is in use by another plan (`object-owned`), or later revisions contradict an undo (`undo-conflict`). Nothing was written. */
+        /** @description A new plan already exists (`already-exists`), an `objectId` is in use by another plan (`object-owned`), or later revisions contradict an undo (`undo-conflict`). Or the request needs the header `Organization` (`ambiguous-id`). Nothing was written. */
         TransactionConflict: {
             headers: {
                 [name: string]: unknown;
@@ -6397,6 +6418,16 @@ export interface components {
                 "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
             };
         };
+        /** @description Several organizations have an ID, and you may see them all. Name one in the header `Organization`. */
+        ElasticAmbiguous: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
         /** @description The operation supports none of the media types in `Accept`. */
         ElasticNotAcceptable: {
             headers: {
@@ -6610,6 +6641,8 @@ export interface components {
          * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
          */
         ChangeIdempotencyKey: string;
+        /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+        Organization: components["schemas"]["EncodedOrg"];
         /**
          * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
          * @example Jo%C3%ABlle Baker
@@ -6855,6 +6888,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -6911,6 +6946,8 @@ export interface operations {
                 Prefer?: components["parameters"]["Prefer"];
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7022,7 +7059,10 @@ export interface operations {
                 /** @description `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, its typos are corrected. Abbreviations such as PCP match the service they stand for. */
                 include?: "meant"[];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7055,6 +7095,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7099,6 +7141,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7151,6 +7195,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7184,6 +7230,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7285,6 +7333,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7366,6 +7416,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7421,6 +7473,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7467,6 +7521,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7526,6 +7582,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7582,6 +7640,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7678,6 +7738,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7759,6 +7821,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7825,6 +7889,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7871,6 +7937,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -7926,7 +7994,10 @@ export interface operations {
                 /** @description Has no effect. */
                 realtime?: components["parameters"]["ElasticRealtime"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /**
                  * @description The plan's `objectId`.
@@ -7944,6 +8015,7 @@ export interface operations {
             403: components["responses"]["ElasticForbidden"];
             404: components["responses"]["ElasticDocument"];
             406: components["responses"]["ElasticNotAcceptable"];
+            409: components["responses"]["ElasticAmbiguous"];
             429: components["responses"]["ElasticTooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["ElasticUnavailable"];
@@ -7969,7 +8041,10 @@ export interface operations {
                 /** @description Has no effect. */
                 realtime?: components["parameters"]["ElasticRealtime"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7993,6 +8068,7 @@ export interface operations {
             403: components["responses"]["ElasticForbidden"];
             406: components["responses"]["ElasticNotAcceptable"];
             408: components["responses"]["ElasticBodyTimeout"];
+            409: components["responses"]["ElasticAmbiguous"];
             413: components["responses"]["ElasticTooLarge"];
             415: components["responses"]["ElasticUnsupportedMediaType"];
             429: components["responses"]["ElasticTooManyRequests"];
@@ -8020,7 +8096,10 @@ export interface operations {
                 /** @description Has no effect. */
                 realtime?: components["parameters"]["ElasticRealtime"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -8044,6 +8123,7 @@ export interface operations {
             403: components["responses"]["ElasticForbidden"];
             406: components["responses"]["ElasticNotAcceptable"];
             408: components["responses"]["ElasticBodyTimeout"];
+            409: components["responses"]["ElasticAmbiguous"];
             413: components["responses"]["ElasticTooLarge"];
             415: components["responses"]["ElasticUnsupportedMediaType"];
             429: components["responses"]["ElasticTooManyRequests"];
@@ -8061,7 +8141,10 @@ export interface operations {
                 /** @description Keeps a snapshot for this long, in which `_scroll_id` leads to the next page. */
                 scroll?: components["parameters"]["ElasticScroll"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -8099,7 +8182,10 @@ export interface operations {
                 /** @description Returns only these parts of the response, such as `hits.total,hits.hits._id`. As an exception to its schema, the response can then lack `required` properties. It could not show that it is incomplete, so that is an error. */
                 filter_path?: components["parameters"]["ElasticFilterPath"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -8153,6 +8239,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -8186,7 +8274,10 @@ export interface operations {
                 /** @description Returns only these parts of the response, such as `hits.total,hits.hits._id`. As an exception to its schema, the response can then lack `required` properties. It could not show that it is incomplete, so that is an error. */
                 filter_path?: components["parameters"]["ElasticFilterPath"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -8283,6 +8374,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -8315,6 +8408,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -8377,6 +8472,8 @@ export interface operations {
                  * @example no-cache
                  */
                 "Cache-Control"?: components["parameters"]["CacheControl"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /**
@@ -8419,6 +8516,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Ambiguous"];
             412: components["responses"]["PreconditionFailed"];
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
@@ -8461,6 +8559,8 @@ export interface operations {
                 Prefer?: components["parameters"]["Prefer"];
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /**
@@ -8607,6 +8707,8 @@ export interface operations {
                 Prefer?: components["parameters"]["Prefer"];
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /**
@@ -8635,6 +8737,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Ambiguous"];
             412: components["responses"]["PreconditionFailed"];
             428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
@@ -8678,6 +8781,8 @@ export interface operations {
                 Prefer?: components["parameters"]["Prefer"];
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /**
@@ -8764,6 +8869,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /**
@@ -8791,6 +8898,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Ambiguous"];
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["Unavailable"];
@@ -8804,7 +8912,10 @@ export interface operations {
                 /** @description Whether to include the names of those who wrote, as `actorName` or `actorNames`. */
                 hasNames?: components["parameters"]["HasNames"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /**
                  * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
@@ -8840,7 +8951,10 @@ export interface operations {
     getBase: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /**
                  * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
@@ -8911,6 +9025,8 @@ export interface operations {
                 Prefer?: components["parameters"]["Prefer"];
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /**
@@ -8976,7 +9092,10 @@ export interface operations {
                 /** @description Compares the plan with another plan, such as last year's, instead of an earlier revision. Uses the current revision of both. */
                 with?: components["schemas"]["ObjectId"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /**
                  * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
@@ -9002,6 +9121,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Ambiguous"];
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["Unavailable"];
@@ -9010,7 +9130,10 @@ export interface operations {
     getFindings: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /**
                  * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
@@ -9036,6 +9159,7 @@ export interface operations {
             403: components["responses"]["ForbiddenOrOff"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Ambiguous"];
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["Unavailable"];
@@ -9044,7 +9168,10 @@ export interface operations {
     getIndexing: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /**
                  * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
@@ -9070,6 +9197,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Ambiguous"];
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["Unavailable"];
@@ -9106,6 +9234,8 @@ export interface operations {
                 Prefer?: components["parameters"]["Prefer"];
                 /** @description The last `Change-Token` that you received. A dry run's token is then at least as new, so it still covers your writes. A value that is no token is ignored. */
                 "Change-Token"?: string;
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -9179,6 +9309,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -9248,6 +9380,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -9292,6 +9426,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /** @description The object's `objectId`, percent-encoded. */
@@ -9327,6 +9463,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Ambiguous"];
             412: components["responses"]["PreconditionFailed"];
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
@@ -9344,6 +9481,8 @@ export interface operations {
             header?: {
                 /** @description The last `Change-Token` that you received. The response's token is then at least as new, so it still covers your writes. A value that is no token is ignored. */
                 "Change-Token"?: string;
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /** @description The state's postal code. */
@@ -9385,7 +9524,10 @@ export interface operations {
                 /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /** @description The state's postal code. */
                 state: components["schemas"]["State"];
@@ -9468,6 +9610,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path: {
                 /** @description The state's postal code. */
@@ -9506,7 +9650,10 @@ export interface operations {
                 /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /** @description The state's postal code. */
                 state: components["schemas"]["State"];
@@ -9550,7 +9697,10 @@ export interface operations {
                 /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path: {
                 /** @description The state's postal code. */
                 state: components["schemas"]["State"];
@@ -9610,6 +9760,8 @@ export interface operations {
                  * @example gzip
                  */
                 "Accept-Encoding"?: string;
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -9656,7 +9808,10 @@ export interface operations {
                 /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -9708,6 +9863,8 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Last-Event-ID"?: components["parameters"]["LastEventId"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -9748,7 +9905,10 @@ export interface operations {
                 /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
                 cursor?: components["parameters"]["Cursor"];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -10075,6 +10235,8 @@ export interface operations {
                 Prefer?: string;
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
             };
             path?: never;
             cookie?: never;
@@ -10122,7 +10284,10 @@ export interface operations {
                 /** @description Only plans for this plan year. Repeat the parameter for several years. */
                 planYear?: number[];
             };
-            header?: never;
+            header?: {
+                /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
+                Organization?: components["parameters"]["Organization"];
+            };
             path?: never;
             cookie?: never;
         };

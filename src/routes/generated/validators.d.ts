@@ -46,6 +46,7 @@ export declare const checkElasticQ: Check;
 export declare const checkElasticSize: Check;
 export declare const checkElasticSource: Check;
 export declare const checkElasticTrackTotalHits: Check;
+export declare const checkEncodedOrg: Check;
 export declare const checkEntityTag: Check;
 export declare const checkEntityTags: Check;
 export declare const checkExportPlansQueryState: Check;
