@@ -120,6 +120,8 @@ export interface IndexNode {
   readonly id: string;
   /** In the order of the contract. */
   readonly fields: readonly IndexField[];
+  /** The required properties that can have only one text as their value, each with that text. */
+  readonly constants: Readonly<Record<string, string>>;
   readonly children: readonly IndexChild[];
 }
 

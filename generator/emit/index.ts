@@ -33,7 +33,7 @@ export const mapping = { dynamic: 'strict' as const, _routing: { required: true 
 export function emitTree(root: IndexNode, treeModule: string): string {
   return `${banner}import type { TreeNode } from ${quoted(treeModule)};
 
-/** The root relation. Each node has the names of its id, its indexed fields and its children. */
+/** The root relation. Each node has the names of its id, its indexed fields and its children, and its constants. */
 export const tree: TreeNode = ${literal(toTree(root))};
 `;
 }
@@ -53,11 +53,12 @@ function constTypes(text: string): string {
   return text.replaceAll(/\btype: '[a-z_]+'/g, (found) => `${found} as const`);
 }
 
-function toTree({ relation, id, fields, children }: IndexNode): JsonObject {
+function toTree({ relation, id, fields, constants, children }: IndexNode): JsonObject {
   return {
     relation,
     id,
     fields: fields.map(({ name }) => name),
+    constants,
     children: children.map(({ property, list, node }) => ({ property, list, node: toTree(node) })),
   };
 }

@@ -63,7 +63,16 @@ function readNode(walk: Walk, path: Path, relation: string): IndexNode {
       source.fail(at, `${property} without relation`, why, 'give `x-index` a `type` or a `relation`');
     }
   });
-  return { component: name, relation, id, fields, children };
+  return { component: name, relation, id, fields, constants: readConstants(source, path), children };
+}
+
+function readConstants(source: Source, path: Path): IndexNode['constants'] {
+  const required = source.get([...path, 'required']);
+  const entries = (Array.isArray(required) ? required : []).flatMap((name) => {
+    const constant = source.get([...path, 'properties', String(name), 'const']);
+    return typeof constant === 'string' ? [[name, constant]] : [];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** Reads the annotation of a property. One next to a `$ref` overrides the one in the referenced schema. */

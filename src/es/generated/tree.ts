@@ -1,7 +1,7 @@
 // Generated from the contract by openapi-elysia. Change the contract instead.
 import type { TreeNode } from '../../plan/document/tree.ts';
 
-/** The root relation. Each node has the names of its id, its indexed fields and its children. */
+/** The root relation. Each node has the names of its id, its indexed fields and its children, and its constants. */
 export const tree: TreeNode = {
   relation: 'plan',
   id: 'objectId',
@@ -23,6 +23,7 @@ export const tree: TreeNode = {
     'diabetesCost',
     'fractureCost',
   ],
+  constants: { objectType: 'plan' },
   children: [
     {
       property: 'planCostShares',
@@ -45,6 +46,7 @@ export const tree: TreeNode = {
           'familyDrugDeductiblePerPerson',
           'familyOutOfPocketLimitPerPerson',
         ],
+        constants: { objectType: 'membercostshare' },
         children: [],
       },
     },
@@ -55,6 +57,7 @@ export const tree: TreeNode = {
         relation: 'linkedPlanService',
         id: 'objectId',
         fields: ['_org', 'objectId', 'objectType'],
+        constants: { objectType: 'planservice' },
         children: [
           {
             property: 'linkedService',
@@ -63,6 +66,7 @@ export const tree: TreeNode = {
               relation: 'linkedService',
               id: 'objectId',
               fields: ['_org', 'objectId', 'objectType', 'name'],
+              constants: { objectType: 'service' },
               children: [],
             },
           },
@@ -87,6 +91,7 @@ export const tree: TreeNode = {
                 'familyDrugDeductiblePerPerson',
                 'familyOutOfPocketLimitPerPerson',
               ],
+              constants: { objectType: 'membercostshare' },
               children: [],
             },
           },
@@ -118,6 +123,7 @@ export const tree: TreeNode = {
           'exclusions',
           'notes',
         ],
+        constants: { objectType: 'benefit' },
         children: [],
       },
     },

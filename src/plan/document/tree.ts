@@ -5,6 +5,8 @@ export interface TreeNode {
   readonly id: string;
   /** Properties that are indexed as they are. */
   readonly fields: readonly string[];
+  /** The required properties that can have only one value, each with that value. */
+  readonly constants: Readonly<Record<string, string>>;
   readonly children: readonly TreeChild[];
 }
 

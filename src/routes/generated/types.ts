@@ -15,7 +15,7 @@ export interface paths {
         put?: never;
         /**
          * Create a plan
-         * @description Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with 409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait up to five seconds for that, and read the outcome in `Indexing-State`.
+         * @description Creates a plan and everything in it. Planbase supplies `_org`, `objectType`, `creationDate`, and the IDs of children if you leave them out. Every `objectId` must be unique in your organization, or the request fails with 409 `object-owned`. That includes services, even if other plans cover the same ones. To identify the same service across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait up to five seconds for that, and read the outcome in `Indexing-State`.
          */
         post: operations["createPlan"];
         delete?: never;
@@ -468,7 +468,7 @@ export interface paths {
         get: operations["getPlan"];
         /**
          * Create or replace a plan
-         * @description Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if it does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed.
+         * @description Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if it does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed. If you leave out `creationDate` or the ID of a child, the stored one is kept.
          *
          *     If you get no response, retry; these preconditions keep the request from being applied twice. With an `Idempotency-Key`, the retry returns the original response. Without one, a 412 may mean that the first request succeeded, so read the plan to check.
          *
@@ -488,8 +488,9 @@ export interface paths {
          * @description Changes parts of the plan if its `ETag` is in `If-Match`. The `Content-Type` selects the kind of patch:
          *
          *     - `application/json`: a partial plan. Its values replace the stored ones. An object in a list is matched by its
-         *       `objectId`, and a network tier's cost sharing by its `tier`. An unmatched object is added to the list and must
-         *       be complete. Nothing is removed.
+         *       `objectId`. Without one, it is matched by its `code`, or else by its name, and several matches return 422. A
+         *       network tier's cost sharing is matched by its `tier`. An unmatched object is added to the list. Nothing is
+         *       removed.
          *     - `application/merge-patch+json`: JSON Merge Patch (RFC 7396). Replaces lists as a whole.
          *     - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
          *       `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
@@ -514,6 +515,8 @@ export interface paths {
          *     without counties.
          *
          *     If you change a benefit's amounts but not its `text`, the text is removed, because it would contradict them.
+         *
+         *     With every kind of patch, a new object needs only what it needs in `createPlan`.
          *
          *     If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
          */
@@ -1770,7 +1773,7 @@ export interface components {
         /** @description Any object in a plan. */
         PlanObject: components["schemas"]["Plan"] | components["schemas"]["PlanService"] | components["schemas"]["Service"] | components["schemas"]["MemberCostShare"] | components["schemas"]["Benefit"];
         /**
-         * @description A partial plan. Objects are matched by `objectId`. For a typed client, `PartialPlan` has its properties.
+         * @description A partial plan. Objects are matched by `objectId`, `code`, or name. For a typed client, `PartialPlan` has its properties.
          * @example {
          *       "objectId": "maple-silver",
          *       "planType": "PPO"
@@ -1869,15 +1872,8 @@ export interface components {
          *           "revision": 0,
          *           "plan": {
          *             "objectId": "harbor-gold",
-         *             "objectType": "plan",
-         *             "_org": "example.com",
          *             "planType": "HMO",
-         *             "creationDate": "12-01-2026",
-         *             "linkedPlanServices": [],
          *             "planCostShares": {
-         *               "objectId": "harbor-gold-costs",
-         *               "objectType": "membercostshare",
-         *               "_org": "example.com",
          *               "deductible": 1500,
          *               "copay": 25
          *             }
@@ -1904,7 +1900,7 @@ export interface components {
              */
             revision: number;
             /** @description Required for `put`, and not allowed otherwise. */
-            plan?: components["schemas"]["Plan"];
+            plan?: components["schemas"]["PlanInput"];
             /** @description Required for `patch`, and not allowed otherwise. */
             patch?: components["schemas"]["PlanMerge"];
             marks?: components["schemas"]["Marks"];
@@ -2032,6 +2028,17 @@ export interface components {
              */
             revision: number;
             plan: components["schemas"]["Plan"];
+            marks?: components["schemas"]["Marks"];
+        };
+        /** @description A line of an import that writes a plan if it still has this revision. A `PlanAtRevision` is one, too. */
+        PlanInputAtRevision: {
+            /**
+             * Format: int64
+             * @description The plan's `ETag` without the quotes, or 0 if the plan must not exist yet.
+             * @example 1511222400000000
+             */
+            revision: number;
+            plan: components["schemas"]["PlanInput"];
             marks?: components["schemas"]["Marks"];
         };
         /**
@@ -5619,7 +5626,7 @@ export interface components {
             exclusions?: string;
             notes?: string;
         };
-        /** @description A plan as you write it. Planbase supplies what you leave out of `_org`, `objectType`, the IDs of children, `creationDate`, and `linkedPlanServices`. A stored plan keeps its `creationDate`, and its children keep their IDs. */
+        /** @description A plan as you write it. A `Plan` that you have read is valid here, too. Planbase supplies what you leave out of `_org`, `objectType`, the IDs of children, `creationDate`, and an empty `linkedPlanServices`. A stored plan keeps its `creationDate`. A child keeps its ID if it has the same `code`, or else the same name. A new child's ID begins with its parent's, as in `gold:costs` and `gold:primary-care`. `Plan` describes the properties. */
         PlanInput: {
             planCostShares: components["schemas"]["MemberCostShareInput"];
             linkedPlanServices?: components["schemas"]["PlanServiceInput"][];
@@ -5717,7 +5724,7 @@ export interface components {
             notes?: string;
             custom?: components["schemas"]["Custom"];
         };
-        /** @description The type of a `patchPlan` body that is sent as `application/json`. An object that the plan does not have yet must be complete. */
+        /** @description The type of a `patchPlan` body that is sent as `application/json`. An object that the plan does not have yet needs what it needs in `PlanInput`. */
         PartialPlan: {
             planCostShares?: {
                 deductible?: components["schemas"]["Amount"];
@@ -5762,7 +5769,7 @@ export interface components {
                     otherTiers?: components["schemas"]["PlanTier"][];
                 };
                 _org?: components["schemas"]["Org"];
-                objectId: components["schemas"]["ObjectId"];
+                objectId?: components["schemas"]["ObjectId"];
                 /** @constant */
                 objectType?: "planservice";
                 custom?: components["schemas"]["Custom"];
@@ -5793,7 +5800,7 @@ export interface components {
             fractureCost?: components["schemas"]["Amount"];
             benefits?: {
                 _org?: components["schemas"]["Org"];
-                objectId: components["schemas"]["ObjectId"];
+                objectId?: components["schemas"]["ObjectId"];
                 /** @constant */
                 objectType?: "benefit";
                 code?: string;
@@ -6957,33 +6964,18 @@ export interface operations {
                 /**
                  * @example {
                  *       "objectId": "maple-silver",
-                 *       "objectType": "plan",
-                 *       "_org": "example.com",
                  *       "planName": "Maple Silver 2000",
                  *       "planType": "HMO",
-                 *       "creationDate": "2026-12-01",
                  *       "planCostShares": {
-                 *         "objectId": "maple-silver:costs",
-                 *         "objectType": "membercostshare",
-                 *         "_org": "example.com",
                  *         "deductible": 2000,
                  *         "copay": 30
                  *       },
                  *       "linkedPlanServices": [
                  *         {
-                 *           "objectId": "maple-silver:physical",
-                 *           "objectType": "planservice",
-                 *           "_org": "example.com",
                  *           "linkedService": {
-                 *             "objectId": "maple-silver:physical:service",
-                 *             "objectType": "service",
-                 *             "_org": "example.com",
                  *             "name": "Sports physical"
                  *           },
                  *           "planserviceCostShares": {
-                 *             "objectId": "maple-silver:physical:costs",
-                 *             "objectType": "membercostshare",
-                 *             "_org": "example.com",
                  *             "deductible": 0,
                  *             "copay": 30
                  *           }
@@ -8576,33 +8568,18 @@ export interface operations {
                 /**
                  * @example {
                  *       "objectId": "maple-silver",
-                 *       "objectType": "plan",
-                 *       "_org": "example.com",
                  *       "planName": "Maple Silver 2500",
                  *       "planType": "HMO",
-                 *       "creationDate": "2026-12-01",
                  *       "planCostShares": {
-                 *         "objectId": "maple-silver:costs",
-                 *         "objectType": "membercostshare",
-                 *         "_org": "example.com",
                  *         "deductible": 2500,
                  *         "copay": 30
                  *       },
                  *       "linkedPlanServices": [
                  *         {
-                 *           "objectId": "maple-silver:physical",
-                 *           "objectType": "planservice",
-                 *           "_org": "example.com",
                  *           "linkedService": {
-                 *             "objectId": "maple-silver:physical:service",
-                 *             "objectType": "service",
-                 *             "_org": "example.com",
                  *             "name": "Sports physical"
                  *           },
                  *           "planserviceCostShares": {
-                 *             "objectId": "maple-silver:physical:costs",
-                 *             "objectType": "membercostshare",
-                 *             "_org": "example.com",
                  *             "deductible": 0,
                  *             "copay": 30
                  *           }
@@ -10243,7 +10220,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/x-ndjson": string | components["schemas"]["Plan"] | components["schemas"]["PlanAtRevision"] | components["schemas"]["PlanDeletion"];
+                "application/x-ndjson": string | components["schemas"]["PlanInput"] | components["schemas"]["PlanInputAtRevision"] | components["schemas"]["PlanDeletion"];
             };
         };
         responses: {
