@@ -15,6 +15,8 @@ test.each([
   ['a new copay with its text', filed, { copay: 45, text: '$45 or so' }, '$45 or so'],
   ['another property', { ...filed, text: 'Twenty' }, { notes: 'New' }, 'Twenty'],
   ['a copay that the text has had all along', { ...filed, copay: 2 }, { copay: 20 }, '$20'],
+  ['a new text with another price', filed, { text: '$45' }, undefined],
+  ['a new copay beside a text that cannot be read', { ...filed, text: 'Twenty' }, { copay: 45 }, undefined],
   ['a first amount for a text', { covered: true, text: 'Twenty' }, { copay: 20 }, 'Twenty'],
 ])("a benefit's price text is dropped only if it is outdated, after %s", (_, before, change, text) => {
   const after = toPlan({ ...before, ...change });

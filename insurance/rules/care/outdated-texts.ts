@@ -1,11 +1,13 @@
-/** A price has amounts, and the text from which they were read. */
+/**
+ * A patch or an edit shows which amounts have changed. So it can also drop a text that `hasStaleText` must keep, such as
+ * one that cannot be read.
+ */
 import type { Plan } from '../../../src/plan/types.ts';
 import { type Price, writePrice } from './cost-sharing.ts';
+import { hasAmount, hasStaleText } from './stale-texts.ts';
 
 const toAmounts = ({ covered = true, copay, coinsurance, per, deductibleApplies = 'no' }: Price): string =>
   `${covered} ${copay} ${coinsurance} ${per} ${deductibleApplies}`;
-
-const hasAmount = ({ copay, coinsurance }: Price): boolean => (copay ?? coinsurance) !== undefined;
 
 /** Whether a text can be read, and says what the amounts do. */
 function isTrue({ covered = true, copay, coinsurance, per, deductibleApplies = 'no', text }: Price): boolean {
@@ -22,15 +24,15 @@ const isOutdated = (before: Price | undefined, after: Price): boolean =>
   toAmounts(before) !== toAmounts(after) &&
   !isTrue(after);
 
-/** Removes from `after` each text whose amounts have changed without it, so that `$20` never stands next to a copay of 45. */
+/** Removes from `after` each text that is stale, or whose amounts have changed without it. */
 export function dropOutdatedTexts(before: Plan, after: Plan): void {
   const former = new Map(before.benefits?.map((benefit) => [benefit.objectId, benefit]));
   for (const benefit of after.benefits ?? []) {
     const old = former.get(benefit.objectId);
-    if (isOutdated(old, benefit)) Reflect.deleteProperty(benefit, 'text');
+    if (hasStaleText(benefit) || isOutdated(old, benefit)) Reflect.deleteProperty(benefit, 'text');
     for (const tier of benefit.otherTiers ?? []) {
       const oldTier = old?.otherTiers?.find((each) => each.tier === tier.tier);
-      if (isOutdated(oldTier, tier)) Reflect.deleteProperty(tier, 'text');
+      if (hasStaleText(tier) || isOutdated(oldTier, tier)) Reflect.deleteProperty(tier, 'text');
     }
   }
 }
