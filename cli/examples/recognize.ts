@@ -1,6 +1,7 @@
 /** Recognizes stored example plans, in every form that a store may have them. */
 import { isDeepStrictEqual } from 'node:util';
 import { areSameRates } from '../../insurance/rules/document/stated-rates.ts';
+import { toCompared } from '../../src/plan/guessed-copay.ts';
 import type { Plan } from '../../src/plan/types.ts';
 
 export const fictional = { fictional: 'Yes' };
@@ -18,7 +19,7 @@ export function isUnchanged(stored: Plan, example: Plan): boolean {
   return forms.some(
     (form) =>
       areSameRates(form.premiums, stored.premiums) &&
-      isDeepStrictEqual({ ...form, premiums: [] }, { ...stored, premiums: [] }),
+      isDeepStrictEqual({ ...form, premiums: [] }, { ...toCompared(stored, form), premiums: [] }),
   );
 }
 

@@ -21,7 +21,7 @@ test('reads a table with one row for each benefit', async () => {
       state: 'TX',
       creationDate: '2026-01-01',
       linkedPlanServices: [],
-      planCostShares: { deductible: 1500, copay: 30 },
+      planCostShares: { deductible: 1500 },
       benefits: [
         { code: 'acupuncture', covered: false },
         {

@@ -40,7 +40,8 @@ export function findIndexedCopay(plan: Plan): number | undefined {
   return hasUnknownCopay(plan) ? undefined : (plan.planCostShares.copay ?? findHighestCopay(plan));
 }
 
-function findHighestCopay({ benefits = [] }: Plan): number | undefined {
+/** Returns undefined if no benefit has a copay. */
+export function findHighestCopay({ benefits = [] }: Plan): number | undefined {
   const copays = benefits.flatMap(({ copay }) => copay ?? []);
   return copays.length === 0 ? undefined : Math.max(...copays);
 }

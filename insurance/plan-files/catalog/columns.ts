@@ -1,5 +1,4 @@
 /** The headers that an export writes, and the value of a plan that each one stands for. */
-import { findHighestCopay } from '../../../src/plan/document/merge.ts';
 import { toState } from '../../../src/plan/states.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { toMoney } from '../../rules/care/cost-sharing.ts';
@@ -75,16 +74,7 @@ function toTierAmount(tier: string, name: (typeof amounts)[number]): Column {
   };
 }
 
-/** Whether the plan's own copay equals the highest copay of its benefits, or is 0 in a plan without prices. */
-export const hasDerivedCopay = (plan: Plan): boolean => ofCosts(plan).copay === findHighestCopay(plan);
-
-const planCopay: Column = {
-  ...toProperty('copay', asAmount, ofCosts),
-  // A derived copay is not exported. After one import changed the benefits, a second import of the same file would
-  // store the outdated copay as an explicit one.
-  show: (plan) => (hasDerivedCopay(plan) ? undefined : ofCosts(plan).copay),
-  hasValue: () => true,
-};
+export const planCopay = toProperty('copay', asAmount, ofCosts);
 
 /** The columns with fixed names, in the order of an export. */
 export const planColumns: ReadonlyMap<string, Column> = new Map([

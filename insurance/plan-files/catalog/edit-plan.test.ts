@@ -1,6 +1,5 @@
 import { expect, test } from 'bun:test';
 import { findToday } from '../../../src/lib/days.ts';
-import { hasUnknownCopay } from '../../../src/plan/own-copay.ts';
 import sample from '../../../test/fixtures/plan.json';
 import { toCsv } from '../../sheets/csv.ts';
 import { readStated } from '../convert.fixture.ts';
@@ -67,7 +66,6 @@ test.each([
   [{ revision: '2E+15' }, 'is not a revision'],
   [{ objectId: 'example.com:Q:2027' }, 'contradicts the objectId'],
   [{ objectId: 'example.com:P:2026' }, 'contradicts the year 2026'],
-  [{ objectId: 'P' }, 'needs its planCopay'],
 ])('a row with %j creates no plan', async (cells, reason) => {
   expect(await create(cells)).toEqual({ plan: undefined, said: expect.stringContaining(reason) });
 });
@@ -77,14 +75,20 @@ test('a new plan is created on its first day, or else today', async () => {
   expect((await create()).plan.creationDate).toBe(findToday());
 });
 
-test('an unknown copay follows later prices, and a stated one stays until it is removed', async () => {
-  const { plan: unpriced } = await create();
-  expect(hasUnknownCopay(unpriced)).toBe(true);
-  expect((await edit(unpriced, { 'benefit specialist': '40' })).plan.planCostShares.copay).toBe(40);
+test('a plan has only a stated copay, which stays until it is removed', async () => {
+  for (const cells of [{}, { objectId: 'P' }, { 'benefit specialist': '40' }])
+    expect((await create(cells)).plan.planCostShares).not.toHaveProperty('copay');
   const { plan: stated } = await create({ planCopay: '10' });
   const cells = { 'benefit specialist': '40', planCopay: '' };
   expect((await edit(stated, cells)).plan.planCostShares.copay).toBe(10);
-  expect((await edit(stated, cells, true)).plan.planCostShares.copay).toBe(40);
+  expect((await edit(stated, cells, true)).plan.planCostShares).not.toHaveProperty('copay');
+});
+
+test('a plan without benefits cannot lose its copay', async () => {
+  expect(await edit(sample, { deductible: '2000', planCopay: '' }, true)).toEqual({
+    plan: sample,
+    said: expect.stringContaining('cannot be removed from a plan without benefits'),
+  });
 });
 
 test('a new amount keeps the stored terms, and a new benefit gets none', async () => {
@@ -167,7 +171,7 @@ test("a row with a revision merges with a colleague's changes, and one without i
   expect(said).toEqual([expect.stringMatching(/stays .*Theirs.*the file says .*Mine/)]);
 });
 
-test('an import says once what follows from missing prices and terms', async () => {
+test('an import says once what follows from missing terms', async () => {
   const rows = ['$5', '$6', ''].map((price, at) => ({
     ...required,
     plan: `P${at}`,
@@ -178,8 +182,6 @@ test('an import says once what follows from missing prices and terms', async () 
   // The web app shows these texts, too, so they must not use the command's syntax.
   expect(said.join()).not.toMatch(/planCopay|benefit CODE|--column/);
   expect(said).toEqual([
-    expect.stringContaining("For 2 new plans, the plan's own copay is the highest"),
-    expect.stringContaining('1 new plan has no price'),
     expect.stringMatching(/2 prices do not say whether the deductible applies.*:P0:2027:specialist,/),
   ]);
   expect((await store.import({ 'a.csv': toTable(...rows) }, { replaces: false })).said).toEqual([]);

@@ -1,20 +1,19 @@
 /** A row is an edit: it changes the values whose cells differ from what an export of the plan would show. */
 import { findToday } from '../../../src/lib/days.ts';
-import { findHighestCopay } from '../../../src/plan/document/merge.ts';
+import { withoutGuessedCopay } from '../../../src/plan/guessed-copay.ts';
 import { parseObjectId } from '../../../src/plan/id.ts';
-import { hasUnknownCopay } from '../../../src/plan/own-copay.ts';
+import { listMissingCopays } from '../../../src/plan/own-copay.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { american } from '../../sheets/notation.ts';
 import type { UnreadableCell } from '../../sheets/row.ts';
 import type { StatedValues } from '../stated-plan.ts';
 import { isEmpty } from './cells.ts';
 import { type Column, setProperty } from './column.ts';
-import { findColumn, hasDerivedCopay } from './columns.ts';
+import { findColumn, planCopay } from './columns.ts';
 import { type CellChange, compareCell } from './compare-cell.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
 import { maxCustomFields } from './custom-cells.ts';
 import { findKeyColumn, type RowKey } from './identify-row.ts';
-import { isPriced } from './prices.ts';
 import { listNames, quote } from './proposals/phrasing.ts';
 import type { SheetRow } from './sheet.ts';
 import { findOrigin } from './slipped-cells.ts';
@@ -37,8 +36,11 @@ interface Edit {
   readonly change: CellChange;
 }
 
-export function editPlan(given: CatalogRow, stored: Plan, removesMissing: boolean): StatedValues {
+const cannotBeRemoved = 'has no value, but cannot be removed from a plan';
+
+export function editPlan(given: CatalogRow, found: Plan, removesMissing: boolean): StatedValues {
   const { sheet, row } = given;
+  const stored = statesCopay(given, found) ? found : withoutGuessedCopay(found);
   const edits = [...sheet.columns].flatMap(([name, column]): Edit[] => {
     const change = compareCell(sheet.cell(row, name), column, stored, sheet.notation);
     // A blank cell is no change if the stored value equals the default, which an earlier import would have filled in.
@@ -53,17 +55,28 @@ export function editPlan(given: CatalogRow, stored: Plan, removesMissing: boolea
   const missing = kept.map(({ name }) => name);
   if (kept.length === edits.length) return { ...toValues(given, stored, new Map()), missing };
   const draft = structuredClone(stored);
-  if (hasDerivedCopay(stored)) setProperty(draft.planCostShares, 'copay', undefined);
   const remaining = omitOtherHalves(sheet, stored, edits);
   const faults = applyEdits(
     draft,
     remaining.filter((edit) => !kept.includes(edit)),
   );
   const tolerated = sheet.isCompanySheet ? tolerateFaults(given, stored, remaining, faults) : undefined;
-  draft.planCostShares.copay ??= findHighestCopay(draft);
+  if (listMissingCopays(draft).length > 0) {
+    faults.set('planCopay', `${cannotBeRemoved} without benefits`);
+    planCopay.put(draft, stored.planCostShares.copay, '');
+  }
   if (draft.planYear !== stored.planYear) checkYear(draft, faults);
   checkCustomFields(draft, faults);
   return { ...toValues(given, draft, faults, tolerated), missing };
+}
+
+/** Whether a row says anything about the plan's own copay, or the stored one is the sheet's default. */
+function statesCopay({ sheet, row }: CatalogRow, stored: Plan): boolean {
+  const cell = sheet.columns.has('planCopay') ? sheet.cell(row, 'planCopay') : '';
+  return (
+    compareCell(cell, planCopay, stored, sheet.notation).kind !== 'blank' ||
+    compareCell(sheet.defaults.get('planCopay') ?? '', planCopay, stored, american).kind === 'same'
+  );
 }
 
 /**
@@ -160,7 +173,6 @@ export function createPlan(given: CatalogRow, org: string): StatedValues {
   const faults = applyEdits(draft, edits);
   setProperty(draft, 'planYear', draft.planYear ?? yearInId);
   draft.creationDate = draft.validFrom ?? findToday();
-  deriveCopay(draft, faults);
   const checks = [checkRequired, checkYear, checkCustomFields].map((check) => check(draft, faults));
   // In a sheet with more than two columns, a row with only one filled cell is rejected. It may be a heading or a
   // footnote, which defaults could turn into a plan.
@@ -191,30 +203,14 @@ function applyEdits(draft: Plan, edits: readonly Edit[]): Faults {
   // Removes in reverse order, so that a benefit's out-of-network price is gone before `remove` decides whether the
   // benefit has anything left to keep.
   for (const { name, column } of edits.filter(({ change }) => change.kind === 'blank').reverse()) {
-    if (column.remove === undefined) faults.set(name, 'has no value, but cannot be removed from a plan');
+    if (column.remove === undefined) faults.set(name, cannotBeRemoved);
     else column.remove(draft);
   }
   return faults;
 }
 
-/**
- * Defaults a new plan's copay to the highest copay of its benefits. If no benefit has a price, that gives 0. The 0 is
- * kept only if searches recognize it as unknown. Otherwise, the copay stays unset.
- */
-function deriveCopay(draft: Plan, faults: Faults): void {
-  const costs = draft.planCostShares;
-  if (costs.copay !== undefined || faults.has('planCopay')) return;
-  costs.copay = findHighestCopay(draft);
-  if (!draft.benefits?.some(isPriced) && !hasUnknownCopay(draft)) setProperty(costs, 'copay', undefined);
-}
-
 function checkRequired({ planYear, planType, planCostShares }: Plan, faults: Faults): boolean {
-  const required = {
-    planYear,
-    planType,
-    deductible: planCostShares.deductible,
-    planCopay: planCostShares.copay,
-  };
+  const required = { planYear, planType, deductible: planCostShares.deductible };
   const lacking = Object.entries(required).filter(([, value]) => value === undefined);
   for (const [name] of lacking)
     if (!faults.has(name))

@@ -74,11 +74,6 @@ test('half of a pair is applied if the plan has no value for the unreadable half
   expect(after.benefits).toMatchObject([{ code: 'primary-care', copay: 25 }]);
 });
 
-test('a kept price still counts toward the copay of its plan', async () => {
-  const { after } = await importRows('Ded,PCP,ER', ['500,$20,$90', '500,$30,$95 or more']);
-  expect(after).toMatchObject({ planCostShares: { copay: 90 }, benefits: [{ copay: 90 }, { copay: 30 }] });
-});
-
 test.each(['me', 'colleague'])(
   'a row without other changes only has its cell reported to %s',
   async (subject) => {

@@ -2,7 +2,6 @@ import { expect, test } from 'bun:test';
 import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
-import { findHighestCopay } from '../../../src/plan/document/merge.ts';
 import { randomPlans } from '../../../test/fixtures/awkward-plans.ts';
 import sample from '../../../test/fixtures/plan.json';
 import { convertCatalog, exportCatalog } from './catalog.fixture.ts';
@@ -19,7 +18,6 @@ const edits = [
   (plan) => {
     const [benefit, twin] = plan.benefits?.filter(({ code }) => code === 'specialist') ?? [];
     if (benefit === undefined || twin !== undefined) return;
-    const isDerived = plan.planCostShares.copay === findHighestCopay(plan);
     const text = '$2,000 copay per stay and 7% coinsurance after deductible';
     Object.assign(benefit, {
       covered: true,
@@ -29,7 +27,6 @@ const edits = [
       deductibleApplies: 'first',
       text,
     });
-    if (isDerived) plan.planCostShares.copay = 2000;
   },
 ];
 
@@ -47,7 +44,7 @@ for (const kind of ['csv', 'xlsx'] as const) {
     await fc.assert(property, runs);
   });
 
-  test(`an edited cell in ${kind} changes only its value and a derived copay`, async () => {
+  test(`an edited cell in ${kind} changes only its value`, async () => {
     const property = fc.asyncProperty(randomPlans, fc.constantFrom(...edits), async (stored, edit) => {
       const edited = stored.map((plan) => structuredClone(plan));
       for (const plan of edited) edit(plan);

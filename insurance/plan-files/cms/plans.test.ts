@@ -71,7 +71,6 @@ test('joins the two files, whose rows may have any order', async () => {
         deductible: 6000,
         familyDeductible: 12000,
         drugDeductible: 500,
-        copay: 20,
         outOfPocketLimit: 9200,
       },
       benefits: [
@@ -328,7 +327,7 @@ test('keeps the years of a file apart', async () => {
     toTable(...years.map((year) => ({ ...plan, ...year }))),
     toTable(...years.map((year) => ({ ...benefit, ...year, CopayInnTier1: `$${year.BusinessYear}` }))),
   );
-  expect(plans.map(({ planYear, planCostShares }) => [planYear, planCostShares.copay])).toEqual([
+  expect(plans.map(({ planYear, benefits }) => [planYear, benefits[0].copay])).toEqual([
     [2025, 2025],
     [2026, 2026],
   ]);

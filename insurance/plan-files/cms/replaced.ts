@@ -30,7 +30,6 @@ const stated: readonly (keyof Plan)[] = [
 const ids = ['_org', 'objectId', 'objectType'];
 const statedInCostShares = new Set([
   ...ids,
-  'copay',
   'deductible',
   'familyDeductible',
   'familyDeductiblePerPerson',

@@ -28,9 +28,9 @@ export type Tallies = Map<string, Tally>;
 export const openTally = (tallies: Tallies, field: string): Tally =>
   getOrAdd(tallies, field, () => ({ had: 0, lost: 0, gained: 0, changed: 0, losers: new Set<string>() }));
 
-/** The comparison skips IDs, and the plan's own copay, which is derived from the benefits. */
+/** The comparison skips IDs, and the plan's own copay. CMS files state none, and removing a guessed one is no loss. */
 const ignored = new Set(['_org', 'objectId', 'objectType', 'code', 'tier']);
-const derived = 'planCostShares.copay';
+const ownCopay = 'planCostShares.copay';
 
 /** Links, remarks, and other fields that affect no price, rank, or filter of a quote. All others are assumed to. */
 const unquoted = [
@@ -74,7 +74,7 @@ function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isC
   function add(field: Field, owner: unknown, value: unknown): void {
     if (value === undefined || value === false) return;
     if (typeof value !== 'object' || value === null) {
-      if (!needsValues(field) || field.path === derived) return;
+      if (!needsValues(field) || field.path === ownCopay) return;
       field.values ??= getOrAdd(fields, field.path, () => []);
       field.values.push(owner, value);
     } else if (Array.isArray(value))

@@ -43,6 +43,7 @@ const planColumns = [
   'validTo',
   ...amounts,
   ...amountsPerPerson,
+  'planCopay',
   ...careCosts,
   'ehbShare',
   'offeredTo',
@@ -109,6 +110,7 @@ export const isMeasured = (name: string): boolean =>
   [
     ...amounts,
     ...amountsPerPerson,
+    'planCopay',
     ...careCosts,
     ...prices,
     'maxCoinsurance',

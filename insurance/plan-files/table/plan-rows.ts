@@ -21,6 +21,7 @@ export function toRows(plan: Plan, revision?: number): readonly Cells[] {
   const own: Cells = {
     ...pick(plan, knownColumns),
     ...pick(planCostShares, [...amounts, ...amountsPerPerson]),
+    planCopay: planCostShares.copay,
     ...rename(documents, (name) => `document ${name}`),
     ...rename(attributes, (name) => `attribute ${name}`),
     ...toTiers(planCostShares.otherTiers, (tier) => pick(tier, amounts)),

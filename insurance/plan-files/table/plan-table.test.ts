@@ -216,7 +216,6 @@ test('importing an exported table keeps the values that a table cannot express',
   expect(await convert('$30')).toEqual(stored);
   expect(await convert('$35')).toEqual({
     ...stored,
-    planCostShares: { ...stored.planCostShares, copay: 35 },
     benefits: [{ ...stored.benefits?.[0], copay: 35, text: '$35' }],
   } as Plan);
 });
@@ -228,7 +227,7 @@ test('what quotes need survives an export, and a table without its columns', asy
     ...plan,
     ehbShare: 0.9631,
     offeredTo: 'adults',
-    planCostShares: { ...plan.planCostShares, copay: 0, familyDrugDeductiblePerPerson: 250 },
+    planCostShares: { ...plan.planCostShares, copay: 15, familyDrugDeductiblePerPerson: 250 },
     benefits: [{ ...benefit, coinsurance: 0, copayVisits: 3, isExcludedFromOutOfPocketLimit: true }],
   };
   const [exported] = await pass([stored], 'plans.csv');
@@ -288,9 +287,7 @@ test('says why a plan does not fit into a table', async () => {
     '/linkedPlanServices/0 would be lost',
   );
   expect(explain({ objectId: 'P-100' })).toStartWith('/objectId would be "example.com:');
-  expect(explain({ benefits: [{ ...benefit, copay: 40, text: '$30' }] })).toBe(
-    '/planCostShares/copay would be 40',
-  );
+  expect(explain({ planCostShares: { ...plan.planCostShares, copay: 40 } })).toBeUndefined();
   expect(explain({ benefits: [{ ...benefit, notes: ' a' }] })).toBe('/benefits/0/notes would be "a"');
   expect(new PlanTable().add({ plan: planNumber('1') as Plan })).toBe('it has no planYear');
   const table = new PlanTable();

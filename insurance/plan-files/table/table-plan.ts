@@ -76,6 +76,7 @@ export function toTablePlan(
     amounts: {
       ...toAmounts(row, (name) => name),
       ...collect(amountsPerPerson, (name) => row.read(name, readAmount)),
+      ...present({ copay: row.read('planCopay', readAmount) }),
       deductible,
     },
     otherTiers: columns.tiers.map((tier) => ({

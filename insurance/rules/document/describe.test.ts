@@ -39,7 +39,7 @@ test('says what revisions have changed, each with the price of its time', () => 
   ]);
 });
 
-test('names the network of an amount, and leaves out the highest copay', () => {
+test('names the network of an amount, and shows a change of the plan’s own copay', () => {
   const toPlan = (copay, deductible, ehbShare) => ({
     objectId: 'P',
     ehbShare,
@@ -49,6 +49,7 @@ test('names the network of an amount, and leaves out the highest copay', () => {
   });
   expect(describeChanges(toPlan(30, 500, undefined), toPlan(35, 5000, 0.9631)).map(writeLine)).toEqual([
     'EHB share: 96.31%',
+    'Copay: $30 → $35',
     'Out of network, deductible: $500 → $5,000',
     'CT scan: $30 copay → $35 copay',
   ]);

@@ -3,13 +3,7 @@
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { isObject, type Json } from '../../../src/lib/json/value.ts';
 import { type CustomChild, isCustomFieldPath, isCustomPath, nameChild } from '../../../src/plan/custom.ts';
-import {
-  compareCustom,
-  type Difference,
-  findDifference,
-  type ValueChange,
-} from '../../../src/plan/document/difference.ts';
-import { findHighestCopay } from '../../../src/plan/document/merge.ts';
+import { compareCustom, findDifference } from '../../../src/plan/document/difference.ts';
 import { escapeStep } from '../../../src/plan/document/tree.ts';
 import type { Custom, Plan } from '../../../src/plan/types.ts';
 import { type Price, toMoney, toPrice } from '../care/cost-sharing.ts';
@@ -33,17 +27,9 @@ export function writeLine({ name, from, to }: ChangeLine): string {
   return from === undefined ? `${name}: ${to}` : `${name}: ${from} → ${to}`;
 }
 
-/** Finds the values that differ between two plans, without those that follow from others. */
-export function findChanges(from: Plan, to: Plan): Difference {
-  const { changes, isComplete } = findDifference(from, to);
-  const followsBenefits = [from, to].every((plan) => plan.planCostShares.copay === findHighestCopay(plan));
-  const isDerived = ({ path }: ValueChange) => followsBenefits && path === '/planCostShares/copay';
-  return { changes: changes.filter((change) => !isDerived(change)), isComplete };
-}
-
 /** Says how two plans differ. */
 export function describeChanges(from: Plan, to: Plan): ChangeLine[] {
-  const { changes, isComplete } = findChanges(from, to);
+  const { changes, isComplete } = findDifference(from, to);
   if (changes.length === 0) return [{ name: 'Only IDs or list order' }];
   const [lines = []] = describeRevisions(to, [changes]);
   return isComplete ? lines : [...lines, { name: 'And more' }];

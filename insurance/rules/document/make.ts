@@ -23,7 +23,7 @@ export interface PlanDraft {
   readonly validTo: string | undefined;
   /** Members of the plan whose values are texts; empty ones are left out. */
   readonly texts: Pick<Plan, 'planName' | 'issuer' | 'state' | 'market' | 'metalLevel'>;
-  readonly amounts: Amounts & PerPersonAmounts;
+  readonly amounts: Amounts & PerPersonAmounts & Pick<Schemas['MemberCostShare'], 'copay'>;
   readonly otherTiers: readonly Schemas['PlanTier'][];
   readonly benefits: readonly BenefitDraft[];
   readonly documents: Readonly<Record<string, string>>;
@@ -37,8 +37,7 @@ export const careCosts = ['birthCost', 'diabetesCost', 'fractureCost'] as const;
 
 /**
  * Makes a plan whose ids depend only on the organization, the insurer's id and the year, so that a repeated import finds
- * the same objects. Its own copay is the highest of its benefits: a list with a maximum copay must not return a plan
- * that charges more.
+ * the same objects.
  */
 export function makePlan(org: string, draft: PlanDraft): Plan {
   const { id, planYear, validFrom, validTo, texts, documents, attributes } = draft;
@@ -65,7 +64,6 @@ export function makePlan(org: string, draft: PlanDraft): Plan {
       objectId: `${objectId}:costs`,
       objectType: 'membercostshare',
       deductible: 0,
-      copay: Math.max(0, ...benefits.map(({ copay = 0 }) => copay)),
       ...draft.amounts,
       ...(otherTiers.length > 0 && { otherTiers }),
     },

@@ -1,13 +1,13 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
 import type { components } from '../../routes/generated/types.ts';
-import { findCopayAfter, mergePlans } from './merge.ts';
+import { mergePlans } from './merge.ts';
 
 type Schemas = components['schemas'];
 
 const _org = 'example.com';
 
-/** A plan with benefits by code, whose copay is the highest of theirs. */
+/** A plan with benefits by code. */
 const makePlan = (
   benefits: Readonly<Record<string, Partial<Schemas['Benefit']>>>,
   members: Partial<Schemas['Plan']> = {},
@@ -32,7 +32,6 @@ const makePlan = (
     objectId: 'P:costs',
     objectType: 'membercostshare',
     deductible: 0,
-    copay: Math.max(0, ...Object.values(benefits).map(({ copay = 0 }) => copay)),
   },
   ...members,
 });
@@ -105,10 +104,9 @@ const withCopays = (own: number, a: number, b: number) => {
   return { ...plan, planCostShares: { ...plan.planCostShares, copay: own } };
 };
 
-test("a plan's copay follows its benefits only if it was the highest of them", () => {
-  const after = makePlan({ a: { copay: 20 } });
-  expect(findCopayAfter(withCopays(30, 30, 10), after)).toBe(20);
-  expect(findCopayAfter(withCopays(5, 30, 10), after)).toBe(5);
+test("a plan's copay is merged like any other value, even if it is the highest of its benefits", () => {
+  const merged = mergePlans(withCopays(30, 30, 10), withCopays(30, 30, 20), withCopays(30, 5, 10));
+  expect(merged).toEqual({ plan: withCopays(30, 5, 20), conflicts: [] });
 });
 
 test('undo changes only what the undone revision changed', () => {
@@ -126,12 +124,8 @@ test('undo changes only what the undone revision changed', () => {
   };
   fc.assert(
     fc.property(amounts, amounts, amounts, (before, after, present) => {
-      const isDerived = [before, after, present].every(([own, a, b]) => own === Math.max(a, b));
       const expected = present.map((value, at) => (value === after[at] ? before[at] : value));
-      if (isDerived) expected[0] = Math.max(expected[1], expected[2]);
-      const disputed = present.filter(
-        (value, at) => !(isDerived && at === 0) && new Set([before[at], after[at], value]).size === 3,
-      );
+      const disputed = present.filter((value, at) => new Set([before[at], after[at], value]).size === 3);
       const { plan, conflicts } = mergePlans(toPlan(after), toPlan(before), toPlan(present));
       expect([plan, conflicts.length]).toEqual([toPlan(expected), disputed.length]);
     }),

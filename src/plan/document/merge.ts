@@ -32,36 +32,11 @@ export function mergePlans(
   theirs: Plan,
 ): { readonly plan: Plan; readonly conflicts: readonly Conflict[] } {
   const conflicts: Conflict[] = [];
-  const plans = [base, mine, theirs];
-  // If the plan's copay is its highest benefit copay in all three versions, it is recalculated instead of merged, so
-  // that edits to two different benefits do not conflict.
-  const isDerived = plans.every(hasHighestCopay);
-  const sides = plans.map((each) => (isDerived ? withCopay(each, 0) : each)) as unknown as Sides<JsonObject>;
+  const sides = [base, mine, theirs] as unknown as Sides<JsonObject>;
   // The cast holds because merging three plans gives the shape of a plan.
   const plan = mergeObjects('', sides, conflicts) as unknown as Plan;
-  return { plan: isDerived ? withCopay(plan, findHighestCopay(plan)) : plan, conflicts };
+  return { plan, conflicts };
 }
-
-/**
- * Returns the highest copay of the benefits. Imports use it as the default for the plan-level copay, so that such a
- * plan passes a filter on the maximum copay only if all its benefits do.
- */
-export const findHighestCopay = ({ benefits = [] }: Pick<Plan, 'benefits'>): number =>
-  Math.max(0, ...benefits.map(({ copay = 0 }) => copay));
-
-const hasHighestCopay = (plan: Plan): boolean =>
-  plan.benefits !== undefined && plan.planCostShares.copay === findHighestCopay(plan);
-
-/** Returns the plan-level copay after the benefits change. It is recalculated only if it was their highest before. */
-export const findCopayAfter = (before: Plan, after: Pick<Plan, 'benefits'>): number =>
-  hasHighestCopay(before)
-    ? findHighestCopay(after)
-    : (before.planCostShares.copay ?? findHighestCopay(after));
-
-const withCopay = (plan: Plan, copay: number): Plan => ({
-  ...plan,
-  planCostShares: { ...plan.planCostShares, copay },
-});
 
 type Sides<Value> = readonly [base: Value, mine: Value, theirs: Value];
 

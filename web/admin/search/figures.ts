@@ -2,9 +2,9 @@
 import { fromCents } from '../../../insurance/rules/money.ts';
 import { toHousehold } from '../../../insurance/rules/rating/household.ts';
 import { coversPartOf, priceHousehold, toRates } from '../../../insurance/rules/rating/premium.ts';
-import { findHighestCopay } from '../../../src/plan/document/merge.ts';
 import { parseObjectId, splitVariant, toShownId } from '../../../src/plan/id.ts';
 import { findKind } from '../../../src/plan/kind.ts';
+import { hasUnknownCopay } from '../../../src/plan/own-copay.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 
 type Identified = Pick<Plan, 'objectId' | '_org' | 'planYear' | 'attributes'>;
@@ -24,11 +24,9 @@ export function toListedId(plan: Identified, hasVariantRows: boolean): string {
   return (isVariant && !hasVariantRows ? splitVariant(id).standardId : id) || objectId;
 }
 
-/** Returns undefined if an import has only filled in the highest copay of the benefits, such as a hospital stay's. */
-export function findOwnCopay(plan: Plan): number | undefined {
-  const { copay } = plan.planCostShares;
-  return hasImportedId(plan) && copay === findHighestCopay(plan) ? undefined : copay;
-}
+/** Returns undefined if the plan has no copay of its own, or only a placeholder. */
+export const findOwnCopay = (plan: Plan): number | undefined =>
+  hasUnknownCopay(plan) ? undefined : plan.planCostShares.copay;
 
 /**
  * Returns the lowest rate of a person of 40 in any rating area, or in those of a county, at the start of the plan's year.

@@ -12,7 +12,6 @@ import { namedServices } from '../../../insurance/rules/care/service-words.ts';
 import { present } from '../../../insurance/rules/document/make.ts';
 import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
 import { readAmount } from '../../../insurance/sheets/cells.ts';
-import { findCopayAfter, findHighestCopay } from '../../../src/plan/document/merge.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
 import { type Field, type Reading, toParse, uniqueFields, withProperty } from './field.ts';
 
@@ -56,18 +55,18 @@ export const amountFields = (Object.keys(amountNames) as AmountName[]).map(
     read: (plan) => plan.planCostShares[name],
     write: (plan, value) => ({ ...plan, planCostShares: withProperty(plan.planCostShares, name, value) }),
     show: toMoney,
-    parse: parseDollars(name === 'deductible' || name === 'copay'),
+    parse: parseDollars(name === 'deductible'),
   }),
 );
 
 function listAmountFields(plans: readonly Plan[]): CostField<number>[] {
-  // The plan-level copay is not editable if it is derived from the benefits.
-  const isDerived = plans.every(
-    (plan) => plan.benefits && plan.planCostShares.copay === findHighestCopay(plan),
-  );
-  return amountFields
-    .filter(({ name }) => name !== amountNames.copay || !isDerived)
-    .map((field) => ({ ...field, isMinor: plans.every((plan) => field.read(plan) === undefined) }));
+  // Only a plan with benefits may be without a copay of its own.
+  const needsCopay = plans.some(({ benefits }) => benefits === undefined);
+  return amountFields.map((field) => ({
+    ...field,
+    ...(field.name === amountNames.copay && { parse: parseDollars(needsCopay) }),
+    isMinor: plans.every((plan) => field.read(plan) === undefined),
+  }));
 }
 
 /** An object's ID starts with its variant's ID, so variants share only the ending, such as `:physical`. */
@@ -140,8 +139,7 @@ export function toBenefitField(id: string, { name, code }: Pick<Benefit, 'name' 
         1,
         ...(price ? [withPrice(benefit, price)] : []),
       );
-      const copay = findCopayAfter(plan, { benefits });
-      return { ...plan, benefits, planCostShares: { ...plan.planCostShares, copay } };
+      return { ...plan, benefits };
     },
     show: (price) => toPrice(price).replaceAll(/ copay| coinsurance/g, ''),
     parse: parseCellPrice,

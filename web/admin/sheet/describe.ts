@@ -1,17 +1,15 @@
 /** Says what has changed in the variants of a plan, each change once. */
 
-import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
 import { type AreaRates, describeScaling } from '../../../insurance/rules/document/area-rates.ts';
 import {
   type ChangeLine,
   describeRevisions,
-  findChanges,
   removed,
   writeLine,
 } from '../../../insurance/rules/document/describe.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
-import { parseObjectId } from '../../../src/plan/id.ts';
+import { findDifference } from '../../../src/plan/document/difference.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { listAttributeFields } from './attribute-fields.ts';
 import { listCostFields } from './cost-fields.ts';
@@ -59,20 +57,13 @@ function describeVariant(before: Plan, after: Plan): ChangeLine[] {
     .filter((edit) => !isRateField(edit.field) || (edit.from && edit.to && toScaling(edit)));
   const isPartOfRemoved = ({ field }: Edit) =>
     changed.some((other) => other.to === undefined && field.key.startsWith(`${other.field.key}/`));
-  const rest = findChanges(applyEdits(before, changed), applyEdits(after, changed)).changes;
+  const rest = findDifference(applyEdits(before, changed), applyEdits(after, changed)).changes;
   const rates = changed.filter(({ field }) => isRateField(field));
   return [
     ...changed.filter((edit) => !rates.includes(edit) && !isPartOfRemoved(edit)).map(describeEdit),
     ...describeRates(rates, after.premiums?.length ?? 0),
     ...describeRevisions(after, [rest]).flat(),
   ];
-}
-
-/** A plan's own copay has no row while it follows the benefits. Unless the plan was imported, somebody has chosen it. */
-export function describeOwnCopay({ before, after }: PlanChange): string | undefined {
-  if (before === undefined || after === undefined || parseObjectId(after.objectId)) return undefined;
-  const [from, to] = [before, after].map(({ planCostShares }) => toMoney(planCostShares.copay));
-  return from === to ? undefined : `The plan’s own copay changes from ${from} to ${to}.`;
 }
 
 export function describeVariants(changes: readonly PlanChange[]): SharedLine[] {

@@ -4,7 +4,7 @@ import sample from '../../../test/fixtures/plan.json' with { type: 'json' };
 import { listColumns, listVariants } from './columns.ts';
 import { findConflicts, settle } from './conflicts.ts';
 import { toLinkedFields } from './cost-fields.ts';
-import { describeOwnCopay, listFields } from './describe.ts';
+import { listFields } from './describe.ts';
 import { evaluate, layOut } from './editor.ts';
 import { applyEdits, emptyDraft, putBack, removeRow, typeInto } from './edits.ts';
 import { groupFindings, listRemedies } from './findings.ts';
@@ -36,11 +36,11 @@ test.each([
     { coinsurance: 0.3, deductibleApplies: 'first', text: '30% coinsurance after deductible' },
   ],
   ['Not covered', { covered: false }],
-])('"%s" replaces the whole price, its filed text and the highest copay', (text, price) => {
+])('"%s" replaces the whole price and its filed text', (text, price) => {
   const [plan] = edit(silver, { 'Specialist visit': text });
   const { _org, objectId, objectType, name, code, ...written } = findBenefit(plan, 'specialist');
   expect(written).toEqual({ covered: true, ...price });
-  expect(plan.planCostShares.copay).toBe(price.copay ?? 0);
+  expect(plan.planCostShares).toEqual(silver[0].planCostShares);
 });
 
 test.each([
@@ -188,14 +188,12 @@ test.each([
   expect(findBenefit(plan, 'specialist').text).toBe(price);
 });
 
-test('the plan’s own copay follows the benefits only if the stored one did, and the sheet says so', () => {
-  const change = (copay: number, objectId = 'own') => {
-    const before = { ...silver[1], objectId, planCostShares: { ...silver[1].planCostShares, copay } };
-    const [specialist, other] = listFields([before]).filter(({ key }) => key.startsWith('/benefits/'));
-    const [after] = edit([before], { [specialist.name]: '$50', [other.name]: '$90' });
-    return [after.planCostShares.copay, describeOwnCopay({ before, after })];
-  };
-  expect(change(50)).toEqual([50, undefined]);
-  expect(change(80)).toEqual([90, 'The plan’s own copay changes from $80 to $90.']);
-  expect(change(80, silver[1].objectId)).toEqual([90, undefined]);
+test('a plan’s own copay is stored only if it is typed, and only a plan with benefits can do without', () => {
+  const findRow = (plans) => listFields(plans).find(({ name }) => name === 'Copay');
+  const cleared = edit([silver[1]], { Copay: '' });
+  expect(findRow(cleared).isMinor).toBe(true);
+  expect(edit(cleared, { 'Specialist visit': '$90' })[0].planCostShares).not.toHaveProperty('copay');
+  const typed = edit(cleared, { Copay: '$15' });
+  expect([typed[0].planCostShares.copay, findRow(typed).isMinor]).toEqual([15, false]);
+  expect(findRow([sample]).parse('')).toHaveProperty('error');
 });

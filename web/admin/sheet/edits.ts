@@ -1,7 +1,6 @@
 /** The user's unsaved edits, and how they merge with changes that others have saved meanwhile. */
 
 import type { Price } from '../../../insurance/rules/care/cost-sharing.ts';
-import { findCopayAfter } from '../../../src/plan/document/merge.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { type Field, isSame, readSlot, type Slot } from './field.ts';
@@ -67,12 +66,7 @@ export const nameCell = ({ field, slot }: Pick<Cell, 'field' | 'slot'>): string 
 export function applyEdits(plan: Plan, edits: readonly Edit[]): Plan {
   const own = edits.filter(({ objectId }) => objectId === plan.objectId);
   // Shorter keys first, so that a service is added before its amounts.
-  const edited = own.toSorted((a, b) => a.field.key.length - b.field.key.length).reduce(applyEdit, plan);
-  if (edited.benefits === plan.benefits) return edited;
-  // Only the stored plan says whether its own copay follows the benefits: between two edits, they may agree by chance.
-  const typed = own.find(({ field }) => field.key === '/planCostShares/copay')?.to;
-  const copay = typeof typed === 'number' ? typed : findCopayAfter(plan, edited);
-  return { ...edited, planCostShares: { ...edited.planCostShares, copay } };
+  return own.toSorted((a, b) => a.field.key.length - b.field.key.length).reduce(applyEdit, plan);
 }
 
 /** If somebody else has removed the service, the edit restores it with its former parts. */

@@ -42,7 +42,7 @@ export function makeEmptyPlan(org: string, fields: EmptyPlan): Plan {
   });
 }
 
-/** A plan without a year has no coverage dates and no benefits, and keeps its ID exactly as it was entered. */
+/** A plan without a year has no coverage dates, and keeps its ID exactly as it was entered. */
 function makeUndatedPlan(org: string, { id, planName, planType, deductible, today }: EmptyPlan): Plan {
   return {
     _org: org,
@@ -56,9 +56,10 @@ function makeUndatedPlan(org: string, { id, planName, planType, deductible, toda
       objectId: `${id}:costs`,
       objectType: 'membercostshare',
       deductible,
-      copay: 0,
     },
     linkedPlanServices: [],
+    // Without this list, the plan would need a copay of its own, which nobody has stated yet.
+    benefits: [],
   };
 }
 

@@ -6,7 +6,6 @@ import { groupBy } from '../../../src/lib/group-by.ts';
 import { listVariants } from './columns.ts';
 import { type Conflict, settle } from './conflicts.ts';
 import { confirmCredits, mayBeQuoted, useCreditEffect } from './credits.ts';
-import { describeOwnCopay } from './describe.ts';
 import type { Editor } from './editor.ts';
 import { emptyDraft, isDirty, nameCell } from './edits.ts';
 import { readSlot, showValue } from './field.ts';
@@ -53,7 +52,6 @@ export function SaveBar(props: {
   const conflicts = isLocked ? [] : editor.conflicts;
   const effect = useCreditEffect(changes);
   const showsEffect = edits.some(({ field }) => isRateField(field)) || changes.some(mayMoveBenchmark);
-  const ownCopay = changes.map(describeOwnCopay).find(Boolean);
   const toCorrect = typos[0]
     ? `“${nameCell(typos[0])}”`
     : jsonOutcome?.mistake && `line ${jsonOutcome.mistake.line}`;
@@ -87,11 +85,6 @@ export function SaveBar(props: {
         }
       />
       {!isLocked && <JsonConflicts editor={editor} />}
-      {ownCopay && !isLocked && (
-        <p class="report" role="status">
-          {ownCopay}
-        </p>
-      )}
       {showsEffect && !isLocked && (
         <p class="report" role="status">
           {effect?.lines.join(' ') ?? 'Checking the effect on tax credits…'}

@@ -1,0 +1,188 @@
+import { describe, expect, test } from 'bun:test';
+import { exportCatalog } from './catalog/catalog.fixture.ts';
+import { writeMarket } from './cms/market.fixture.ts';
+import { areSamePlans } from './decide.ts';
+import { cmsReason } from './revisions.ts';
+import { MemoryStore } from './store.fixture.ts';
+import { PlanTable } from './table/plan-table.ts';
+
+const setCopay = (copay) => (plan) => Object.assign(plan.planCostShares, { copay });
+const readCopay = (store, id = 'A') => store.plans[id].planCostShares.copay;
+
+/** Changes the only benefit's copay, and with it the guessed one, as the editor of a store of format 3 did. */
+const raiseBoth = (copay) => (plan) => {
+  Object.assign(plan.benefits[0], { copay, text: `$${copay}` });
+  setCopay(copay)(plan);
+};
+
+async function importFiles(store, files, options?) {
+  const reported = [];
+  const onDecision = ({ notes, cells, newer = [], reverted = [] }) =>
+    reported.push(...notes, ...cells, ...newer, ...reverted);
+  const { kinds } = await store.import(files, { ...options, onDecision });
+  return { kinds, reported };
+}
+
+const changed = { kinds: ['changed'], reported: [] };
+const unchanged = { kinds: ['unchanged'], reported: [] };
+
+const layouts = [
+  {
+    layout: 'one row per plan',
+    header: 'plan,planYear,planType,validFrom,deductible,benefit emergency-room',
+    toRow: (price) => `A,2027,PPO,2027-01-01,500,${price}`,
+    write: async (plan, revision) => await (await exportCatalog([plan], 'csv', revision)).text(),
+  },
+  {
+    layout: 'one row per benefit',
+    header: 'plan,planYear,planType,validFrom,deductible,benefit,covered,copay',
+    toRow: (price) => `A,2027,PPO,2027-01-01,500,Emergency room,yes,${price}`,
+    async write(plan, revision) {
+      const table = new PlanTable();
+      expect(table.add({ plan, revision })).toBeUndefined();
+      return (await Array.fromAsync(table.toCsv('plans', () => [{ plan, revision }]))).join('');
+    },
+  },
+];
+
+describe.each(layouts)('a table with $layout', ({ header, toRow, write }) => {
+  const toFiles = (price, more = {}) => ({
+    'plans.csv': `${[header, ...Object.keys(more)]}\n${[toRow(price), ...Object.values(more)]}`,
+  });
+
+  async function openStore(price, copay) {
+    const store = new MemoryStore();
+    await store.import(toFiles(price));
+    expect(readCopay(store)).toBeUndefined();
+    store.edit('A', setCopay(copay));
+    const { revision } = await store.open().readCurrent('a:A:2027');
+    return { store, revision };
+  }
+
+  describe.each([
+    ['$300', 300],
+    ['20%', 0],
+    ['', 0],
+  ])('with the price "%s" and a stored copay of %d', (price, guess) => {
+    test('removes the guess', async () => {
+      const { store } = await openStore(price, guess);
+      const { copay: _, ...planCostShares } = store.plans.A.planCostShares;
+      const expected = { ...store.plans.A, planCostShares };
+      expect(await importFiles(store, toFiles(price))).toEqual(changed);
+      expect(store.plans.A).toEqual(expected);
+      expect(await importFiles(store, toFiles(price))).toEqual(unchanged);
+    });
+
+    test('finds no difference in a plan that it may not change', async () => {
+      const { store } = await openStore(price, guess);
+      expect(await importFiles(store, toFiles(price), { subject: 'colleague' })).toEqual(unchanged);
+      expect(readCopay(store)).toBe(guess);
+    });
+
+    test('exports the copay, so that importing the export keeps it', async () => {
+      const { store, revision } = await openStore(price, guess);
+      const files = { 'plans.csv': await write(store.plans.A, revision) };
+      expect(await importFiles(store, files, { removesMissing: true })).toEqual(unchanged);
+      expect(readCopay(store)).toBe(guess);
+    });
+  });
+
+  test('stores a stated copay, also in place of a guess', async () => {
+    const { store } = await openStore('$300', 300);
+    expect(await importFiles(store, toFiles('$400', { planCopay: 300 }))).toEqual(changed);
+    expect(readCopay(store)).toBe(300);
+    await store.import(toFiles('$300'));
+    expect(await importFiles(store, toFiles('$300', { planCopay: 25 }))).toEqual(changed);
+    expect(readCopay(store)).toBe(25);
+  });
+
+  test('removes a guess together with other changes', async () => {
+    const { store } = await openStore('$300', 300);
+    expect(await importFiles(store, toFiles('$400'))).toEqual(changed);
+    expect(readCopay(store)).toBeUndefined();
+  });
+
+  test('keeps a stored copay that is not the highest', async () => {
+    const { store } = await openStore('$300', 25);
+    expect(await importFiles(store, toFiles('$400'))).toEqual(changed);
+    expect(readCopay(store)).toBe(25);
+  });
+
+  test.each(['colleague', 'me'])(
+    'removes a guess that followed an edit by %s after the export',
+    async (actor) => {
+      const { store, revision } = await openStore('$300', 300);
+      const exported = toFiles(actor === 'me' ? '$400' : '$300', { revision: `r${revision}` });
+      store.edit('A', raiseBoth(400), { actor });
+      expect(await importFiles(store, exported, { overwrites: true })).toMatchObject({
+        kinds: ['changed'],
+        reported: actor === 'me' ? [] : [{ name: 'Emergency room' }],
+      });
+      expect([readCopay(store), store.plans.A.benefits[0].copay]).toEqual([undefined, 400]);
+    },
+  );
+
+  test('keeps a copay that a colleague has stated since the export, even if it is the highest', async () => {
+    const { store, revision } = await openStore('$300', undefined);
+    store.edit('A', setCopay(300), { actor: 'colleague' });
+    const exported = toFiles('$300', { revision: `r${revision}` });
+    expect(await importFiles(store, exported, { overwrites: true })).toEqual(unchanged);
+    expect(readCopay(store)).toBe(300);
+  });
+});
+
+describe('CMS files', () => {
+  const id = '11111TX0010001-01';
+  const toFiles = (rate) => writeMarket([{ number: 1, rate }]);
+  const imported = { reason: cmsReason, marks: ['clean'] };
+
+  async function openStore() {
+    const store = new MemoryStore();
+    await store.import(toFiles(400));
+    expect(readCopay(store, id)).toBeUndefined();
+    store.edit(id, setCopay(20), imported);
+    return store;
+  }
+
+  test('remove a guess, which is no difference if they may not replace the plan', async () => {
+    const store = await openStore();
+    expect(await importFiles(store, toFiles(400), { replaces: false })).toEqual(unchanged);
+    expect(await importFiles(store, toFiles(400))).toEqual(changed);
+    expect(readCopay(store, id)).toBeUndefined();
+  });
+
+  test('remove a guess that followed an edit, and keep the edit', async () => {
+    const store = await openStore();
+    store.edit(id, raiseBoth(35), { actor: 'staff' });
+    store.edit(id, (plan) => Object.assign(plan.planCostShares, { deductible: 800 }), { reason: cmsReason });
+    const { kinds, said } = await store.import(toFiles(400));
+    expect(kinds).toEqual(['changed']);
+    expect(said.filter((text) => text.includes('stays'))).toEqual([
+      expect.stringMatching(/^Specialist Visit stays/),
+    ]);
+    expect([readCopay(store, id), store.plans[id].benefits[0].copay]).toEqual([undefined, 35]);
+  });
+
+  test('with an unreadable cell treat a guess in the same way', async () => {
+    const files = writeMarket([{ number: 1, benefits: { 'Specialist Visit': '$20', Hospice: 'varies' } }]);
+    const store = new MemoryStore();
+    await store.import(files, { scope: 'extract' });
+    store.edit(id, setCopay(20), imported);
+    expect((await store.import(files, { scope: 'extract', replaces: false })).kinds).toEqual(['unchanged']);
+    expect((await store.import(files, { scope: 'extract' })).kinds).toEqual(['changed']);
+    expect(readCopay(store, id)).toBeUndefined();
+  });
+
+  test('keep a stated copay', async () => {
+    const store = await openStore();
+    store.edit(id, setCopay(10), { actor: 'staff' });
+    expect(await importFiles(store, toFiles(401))).toEqual(changed);
+    expect(readCopay(store, id)).toBe(10);
+  });
+});
+
+test('plans that differ only by a text that a write would drop are the same', () => {
+  const toPlan = (text) => ({ benefits: [{ covered: true, copay: 45, ...(text && { text }) }] });
+  expect(areSamePlans(toPlan('$20'), toPlan(undefined))).toBe(true);
+  expect(areSamePlans(toPlan('$45'), toPlan(undefined))).toBe(false);
+});
