@@ -22,7 +22,7 @@ async function tryOut(decision: Decision, writer: TableWriter): Promise<Decision
   // `/v1/imports` has no dry run, so a plan that would not go into a transaction is validated locally.
   const problem = answer
     ? answer.problem && explain(answer.problem)
-    : readPlanLine(Buffer.from(toText(plan)), true).problem;
+    : (await readPlanLine(Buffer.from(toText(plan)), undefined, true)).problem;
   if (problem === undefined) return decision;
   const text = problem.replace(/\.$/, '');
   return { ...others, kind: text === heldReason ? 'kept' : 'invalid', notes: [{ text }] };

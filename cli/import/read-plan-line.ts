@@ -1,6 +1,6 @@
 // This is the command's only direct import from the server's handlers. A dry run and `publish` need it to refuse
 // exactly the lines that the API refuses.
-import { readLine } from '../../src/handlers/imports/read-line.ts';
+import { type BriefLine, completeLine, readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { explain } from './failures.ts';
 import { maxLineBytes } from './sender.ts';
@@ -8,13 +8,29 @@ import { maxLineBytes } from './sender.ts';
 /** The default of `BODY_BYTES`. */
 const maxPlanBytes = 1_048_576;
 
-/** Validates a line locally, with the API's default size limit. */
-export const acceptLine = (bytes: Uint8Array | undefined, isStrict: boolean) =>
-  readLine(bytes, maxPlanBytes, isStrict);
+/** Finds what a brief plan leaves out. */
+export interface Supplier {
+  /** Returns the stored plan that a line would replace. */
+  readStored(objectId: string): Promise<Plan | undefined>;
+  /** Returns the organization of a new plan that states none. */
+  findOrg(): Promise<string>;
+}
 
-/** Reads a line as the API does. A line that deletes a plan has no `plan`. */
-export function readPlanLine(bytes: Uint8Array | undefined, isStrict = false) {
-  const read = readLine(bytes, maxLineBytes, isStrict);
+/** Validates a line locally, with the API's default size limit. A brief plan is completed as a new one of `org`. */
+export function acceptLine(bytes: Uint8Array | undefined, isStrict: boolean, org?: string) {
+  const read = readLine(bytes, maxPlanBytes, isStrict);
+  const terms = { org, maxBytes: maxPlanBytes, strict: isStrict };
+  return 'brief' in read ? completeLine(read.brief, undefined, terms) : read;
+}
+
+/**
+ * Reads a line as the API does. A line that deletes a plan has no `plan`.
+ *
+ * @param supplier not needed if the line's plan is whole
+ */
+export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Supplier, isStrict = false) {
+  const given = readLine(bytes, maxLineBytes, isStrict);
+  const read = 'brief' in given ? await complete(given.brief, supplier, isStrict) : given;
   if ('refused' in read) return { problem: explain(read.refused.body) };
   const { plan: objectId, base, body, objects } = read.document;
   // The cast is safe, because `readLine` has validated the body.
@@ -24,4 +40,14 @@ export function readPlanLine(bytes: Uint8Array | undefined, isStrict = false) {
     revision: Number(base),
     plan: body === '' ? undefined : (JSON.parse(body) as Plan),
   };
+}
+
+async function complete(brief: BriefLine, supplier: Supplier | undefined, strict: boolean) {
+  const stored = await supplier?.readStored(brief.plan);
+  const org = brief.org || stored?._org || (await supplier?.findOrg());
+  return completeLine(brief, stored && { body: JSON.stringify(stored) }, {
+    org,
+    maxBytes: maxLineBytes,
+    strict,
+  });
 }

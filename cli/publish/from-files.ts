@@ -194,7 +194,7 @@ function addLine(
   hashes: Map<string, number | bigint>,
   onAdded: (plan: Plan) => void,
 ): Answer | undefined {
-  const read = acceptLine(bytes, isStrict);
+  const read = acceptLine(bytes, isStrict, edition.org);
   if ('refused' in read) return { status: read.refused.status, problem: read.refused.body };
   const { plan: objectId, org, body } = read.document;
   const refuse = (status: number, detail: string) => ({ status, problem: { detail } });

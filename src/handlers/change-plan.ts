@@ -4,7 +4,7 @@ import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import type { Plan } from '../plan/types.ts';
 import { Json, problem } from '../routes/answer.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
-import { checkPlan } from '../routes/generated/validators.js';
+import { checkPlan, type Fault } from '../routes/generated/validators.js';
 import { commit } from '../store/commit.ts';
 import { readPlan } from '../store/reads.ts';
 import type { StoredPlan } from '../store/stored-plan.ts';
@@ -137,41 +137,39 @@ export const tooContended = (): Failure =>
     retryAfterS: 1,
   });
 
+type Result = PlanDocument | { readonly refused: ReturnType<typeof invalidResult> };
+
+/** The plan that was changed. */
+type Before = Pick<StoredPlan, 'plan' | 'org'>;
+
 /**
- * Prepares a changed plan for the commit, or returns why it is invalid.
+ * Prepares a changed plan for the commit, or returns why it is invalid. The result must be a whole plan.
  *
- * @param before the plan that was changed
  * @param strict whether to refuse what is probably a mistake, too
- * @param tidy may modify the result in place, once it has passed the schema
  */
-export function toResult(
-  result: JsonValue,
-  before: Pick<StoredPlan, 'plan' | 'org'>,
-  maxBytes: number,
-  strict: boolean,
-  tidy?: (plan: Plan) => void,
-): PlanDocument | { readonly refused: ReturnType<typeof invalidResult> } {
-  const faults = [...checkPlan(result)];
-  if (faults.length > 0) faults.push(...treeFaults(result));
-  else {
-    // `checkPlan` has accepted the result as a plan.
-    const plan = result as unknown as Plan;
-    if (plan.objectId !== before.plan) faults.push({ pointer: '/objectId', detail: 'cannot be changed' });
-    tidy?.(plan);
-    const document = toDocument(plan, strict);
-    faults.push(...document.faults);
-    // The result has the same size limit as a request body. Otherwise, a client could not PUT a plan that it has read.
-    if (isLongerThan(maxBytes, document.body)) {
-      faults.push({
-        pointer: '',
-        detail: `must be at most ${maxBytes} bytes in canonical form (RFC 8785)`,
-      });
-    }
-    if (faults.length === 0) return document;
-  }
+export function toResult(result: JsonValue, before: Before, maxBytes: number, strict: boolean): Result {
+  const faults = checkPlan(result);
+  if (faults.length > 0) return refuseResult(result, before, [...faults, ...treeFaults(result)]);
+  // `checkPlan` has accepted the result as a plan.
+  return prepareResult(result as unknown as Plan, before, maxBytes, strict);
+}
+
+/** Like `toResult`, for a result that the schema accepts. */
+export function prepareResult(plan: Plan, before: Before, maxBytes: number, strict: boolean): Result {
+  const document = toDocument(plan, strict);
+  const faults = plan.objectId === before.plan ? [] : [{ pointer: '/objectId', detail: 'cannot be changed' }];
+  faults.push(...document.faults);
+  // The result has the same size limit as a request body. Otherwise, a client could not PUT a plan that it has read.
+  if (isLongerThan(maxBytes, document.body))
+    faults.push({ pointer: '', detail: `must be at most ${maxBytes} bytes in canonical form (RFC 8785)` });
+  return faults.length === 0 ? document : refuseResult({ _org: plan._org }, before, faults);
+}
+
+/** Refuses a changed plan for its faults. If it has moved to another organization, that is reported only once. */
+export function refuseResult(result: JsonValue, before: Before, faults: readonly Fault[]) {
   const given = isObject(result) ? member(result, '_org') : undefined;
   const isMoved = typeof given === 'string' && given !== before.org;
-  return { refused: invalidResult(isMoved ? [orgChanged, ...withoutMove(faults)] : faults) };
+  return { refused: invalidResult(isMoved ? [orgChanged, ...withoutMove(faults)] : [...faults]) };
 }
 
 function invalidResult(errors: ReturnType<typeof treeFaults>) {

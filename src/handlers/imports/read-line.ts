@@ -1,17 +1,18 @@
 import { type JsonMessages, parseJson } from '../../lib/json/parse.ts';
-import type { Plan } from '../../plan/types.ts';
+import type { PlanInput } from '../../plan/types.ts';
 import { encodeFacts } from '../../revision-facts.ts';
 import { problem } from '../../routes/answer.ts';
 import type { components } from '../../routes/generated/types.ts';
 import {
   checkObjectId,
-  checkPlan,
+  checkPlanInput,
   checkRevisionNumber,
   checkTransaction,
   type Fault,
 } from '../../routes/generated/validators.js';
-import { isLongerThan, type PlanDocument, toDocument, treeFaults } from '../plan-document.ts';
-import { bodyTooLarge, invalidTree } from '../problems.ts';
+import type { StoredPlan } from '../../store/stored-plan.ts';
+import { isBrief, prepareInput, type WriteTerms } from '../complete-plan.ts';
+import { type PlanDocument, treeFaults } from '../plan-document.ts';
 
 type Failed = Extract<components['schemas']['ImportLine'], { problem: unknown }>;
 
@@ -32,6 +33,17 @@ export type LineDocument = Pick<PlanDocument, 'org' | 'objects' | 'body'> & {
   readonly facts?: string | undefined;
 };
 
+/**
+ * A line whose plan leaves something out. `org` is empty if it does not state one. Like a document, it holds the plan as
+ * text.
+ */
+export type BriefLine = Omit<LineDocument, 'objects' | 'body'> & { readonly input: string };
+
+/** What a line writes, or why it is rejected. */
+export type WholeLine =
+  | { readonly document: LineDocument }
+  | { readonly refused: Refused; readonly objectId?: string };
+
 const jsonMessages: JsonMessages = {
   notUtf8:
     'The line is not valid UTF-8 (RFC 8259 §8.1). Convert a UTF-16, Latin-1, or Windows-1252 file to UTF-8 first.',
@@ -43,12 +55,12 @@ const jsonMessages: JsonMessages = {
     `The line is ambiguous: at column ${column}, ${problem}. Remove one of them.`,
 };
 
-/** Returns the plan of a line, or why the line is rejected. */
+/** Returns the plan of a line, or why the line is rejected. A brief line still needs `completeLine`. */
 export function readLine(
   bytes: Uint8Array | undefined,
   maxBytes: number,
   strict = false,
-): { readonly document: LineDocument } | { readonly refused: Refused; readonly objectId?: string } {
+): WholeLine | { readonly brief: BriefLine } {
   if (bytes === undefined)
     return { refused: problem('body-too-large', { detail: `The line exceeds ${maxBytes} bytes.` }) };
   const parsed = parseJson(bytes, jsonMessages);
@@ -58,18 +70,39 @@ export function readLine(
   const { tree, revision, marks } = unwrap(value);
   // Revision 0 means that the plan must not exist yet.
   const isGiven = revision !== undefined && revision !== 0;
-  const errors = [...checkPlan(tree), ...(isGiven ? checkRevision(revision) : []), ...findMarkFaults(marks)];
+  const errors = [
+    ...checkPlanInput(tree),
+    ...(isGiven ? checkRevision(revision) : []),
+    ...findMarkFaults(marks),
+  ];
   if (errors.length > 0) return { refused: invalid(tree, errors) };
-  // `checkPlan` has accepted the value as a plan.
-  const plan = tree as Plan;
+  // `checkPlanInput` has accepted the value.
+  const input = tree as PlanInput;
   const base = revision === undefined ? undefined : String(revision);
-  const { org, objects, body, faults } = toDocument(plan, strict);
-  if (faults.length > 0) return { refused: invalidTree(faults), objectId: plan.objectId };
-  if (isLongerThan(maxBytes, body)) return { refused: bodyTooLarge(maxBytes), objectId: plan.objectId };
-  return { document: { plan: plan.objectId, base, org, objects, body, facts: toFacts(marks) } };
+  const line = { plan: input.objectId, base, facts: toFacts(marks) };
+  if (isBrief(input)) return { brief: { ...line, org: input._org ?? '', input: JSON.stringify(input) } };
+  return toWholeLine(line, input, undefined, { org: undefined, maxBytes, strict });
 }
 
-/** Returns the parts of a `PlanAtRevision`; any other value is the plan itself. */
+/** Supplies what a line leaves out, from the plan that it replaces if there is one. */
+export function completeLine(
+  { input, ...line }: BriefLine,
+  stored: Pick<StoredPlan, 'body'> | undefined,
+  terms: WriteTerms,
+): WholeLine {
+  return toWholeLine(line, JSON.parse(input), stored, terms);
+}
+
+function toWholeLine(
+  line: Pick<LineDocument, 'plan' | 'base' | 'facts'>,
+  ...input: Parameters<typeof prepareInput>
+): WholeLine {
+  const prepared = prepareInput(...input);
+  if ('refused' in prepared) return { refused: prepared.refused, objectId: line.plan };
+  return { document: { ...line, ...prepared.document } };
+}
+
+/** Returns the parts of a `PlanInputAtRevision`; any other value is the plan itself. */
 function unwrap(value: unknown): {
   readonly tree: unknown;
   readonly revision?: unknown;
@@ -81,7 +114,7 @@ function unwrap(value: unknown): {
 }
 
 /** Reads a `PlanDeletion`. No plan has a member `delete`. */
-function readDeletion(value: object & { readonly delete: unknown }): ReturnType<typeof readLine> {
+function readDeletion(value: object & { readonly delete: unknown }): WholeLine {
   const {
     delete: plan,
     revision,

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../lib/json/value.ts';
-import type { Plan, Premium } from '../../plan/types.ts';
-import { checkPlan } from '../../routes/generated/validators.js';
+import type { PlanInput, Premium } from '../../plan/types.ts';
+import { checkPlanInput } from '../../routes/generated/validators.js';
 import { mergeById } from './merge-by-id.ts';
 
 export class UnclearRates extends Error {
@@ -18,7 +18,7 @@ export class UnclearRates extends Error {
  *
  * @throws {UnclearRates} with the stored entries that conflict with the patch
  */
-export type PatchRates = (plan: Plan, patch: readonly Premium[]) => Premium[];
+export type PatchRates = (plan: PlanInput, patch: readonly Premium[]) => Premium[];
 
 /**
  * Merges a partial plan into the plan, which is changed. The caller checks the result.
@@ -36,9 +36,9 @@ export function mergePartialPlan(
   // Only valid rates can be merged. Invalid ones replace the stored rates, so that the caller's validation reports
   // them.
   const stated = { ...merged, premiums };
-  const invalid = [stated, merged].find((each) => checkPlan(each).length > 0);
+  const invalid = [stated, merged].find((each) => checkPlanInput(each).length > 0);
   if (invalid !== undefined) return invalid;
-  // `checkPlan` has accepted both, and rates are JSON.
-  const [stored, patch] = [merged, stated] as unknown as [Plan, Required<Plan>];
+  // `checkPlanInput` has accepted both, and rates are JSON.
+  const [stored, patch] = [merged, stated] as unknown as [PlanInput, Required<PlanInput>];
   return { ...merged, premiums: patchRates(stored, patch.premiums) as JsonObject[] };
 }
