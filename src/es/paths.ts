@@ -16,7 +16,7 @@ const listNested = (owner: string): TreeChild[] =>
   (partsByRelation.get(owner)?.lists ?? []).map(({ property, relation }) => ({
     property,
     list: true,
-    node: { relation, id: tree.id, fields: [], children: [] },
+    node: { relation, id: tree.id, fields: [], constants: {}, children: [] },
   }));
 
 const listSteps = (node: TreeNode, steps: readonly TreeChild[]): [string, readonly TreeChild[]][] => [

@@ -3,7 +3,7 @@ import type { TreeNode } from '../../../src/plan/document/tree.ts';
 import { type Branch, countHits, groupHits, placeHits, type SearchResult } from './hits.ts';
 
 // The contract has no riders.
-const rider: TreeNode = { relation: 'rider', id: 'objectId', fields: [], children: [] };
+const rider: TreeNode = { relation: 'rider', id: 'objectId', fields: [], constants: {}, children: [] };
 const tree: TreeNode = {
   ...rider,
   relation: 'plan',
