@@ -1,13 +1,18 @@
 import { useState } from 'preact/hooks';
 import { namedServices } from '../../../insurance/rules/care/service-words.ts';
+import type { Plan } from '../../../src/plan/types.ts';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
 import type { Editor } from './editor.ts';
 import { Form, TextField } from './form.tsx';
 import { addService } from './new-service.ts';
 
+/** A plan with a year may be quoted, which needs benefits. Any other plan begins with linked services. */
+const prefersLinked = ({ benefits, planYear }: Plan): boolean =>
+  benefits === undefined || (benefits.length === 0 && planYear === undefined);
+
 export function AddService({ editor }: { readonly editor: Editor }) {
   const { plans, draft, change } = editor;
-  const [isLinked, setLinked] = useState(plans.every(({ benefits }) => benefits === undefined));
+  const [isLinked, setLinked] = useState(plans.every(prefersLinked));
   const add = (text: (name: string) => string, form: HTMLFormElement) => {
     const linked = isLinked ? { deductible: text('deductible'), objectId: text('objectId') } : undefined;
     const added = addService(draft, plans, { name: text('name'), price: text('price'), linked });

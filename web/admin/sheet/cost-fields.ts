@@ -60,13 +60,14 @@ export const amountFields = (Object.keys(amountNames) as AmountName[]).map(
 );
 
 function listAmountFields(plans: readonly Plan[]): CostField<number>[] {
-  // Only a plan with benefits may be without a copay of its own.
+  // Only a plan with `benefits` may be without a copay of its own. Its row is offered until the plan has a benefit.
   const needsCopay = plans.some(({ benefits }) => benefits === undefined);
-  return amountFields.map((field) => ({
-    ...field,
-    ...(field.name === amountNames.copay && { parse: parseDollars(needsCopay) }),
-    isMinor: plans.every((plan) => field.read(plan) === undefined),
-  }));
+  const offersCopay = plans.some(({ benefits = [] }) => benefits.length === 0);
+  return amountFields.map((field) => {
+    const isMinor = plans.every((plan) => field.read(plan) === undefined);
+    if (field.name !== amountNames.copay) return { ...field, isMinor };
+    return { ...field, parse: parseDollars(needsCopay), isMinor: isMinor && !offersCopay };
+  });
 }
 
 /** An object's ID starts with its variant's ID, so variants share only the ending, such as `:physical`. */
