@@ -43,7 +43,8 @@ test('accepted columns are saved, and apply to the next version of the sheet', a
   });
   expect((await importSheet('--dry-run')).errors).toMatch(/PCP Copay +benefit primary-care/);
   expect(await read()).toMatchObject({
-    planCostShares: { deductible: 1500, copay: 30 },
+    planCostShares: { deductible: 1500 },
+    benefits: [{ copay: 30 }],
     custom: { region: '004100' },
   });
 });

@@ -30,7 +30,10 @@ describe.each(listWith('columns'))('the columns that $name saved', (release) => 
     const child = Bun.spawn([process.execPath, ...command], { stdio: ['ignore', 'pipe', 'pipe'] });
     const { code, errors } = await readEnd(child);
     expect(code, errors).toBe(0);
-    expect(readPlans(out)).toEqual(readPlans(toPlansPath(release, sheet)));
+    const recorded = readPlans(toPlansPath(release, sheet));
+    // Only one sheet states a copay of the whole plan. A recording has a guess for the others.
+    if (sheet !== 'identified') for (const { planCostShares } of recorded) delete planCostShares.copay;
+    expect(readPlans(out)).toEqual(recorded);
     expect(readFileSync(saved, 'utf8')).toBe(original);
   });
 

@@ -46,6 +46,12 @@ function compare(before: unknown, after: unknown, path = ''): string[] {
   return names.flatMap((name) => compare(before[name], after[name], `${path}/${name}`));
 }
 
+/** The recorded files state no copay of a whole plan, so each recorded one is a guess. */
+const withoutCopay = ({ planCostShares: { copay: _, ...planCostShares }, ...plan }) => ({
+  ...plan,
+  planCostShares,
+});
+
 /** Most releases made the same plans of the same files. Returns the imports that no later release has repeated. */
 function listDistinctImports(commit: string) {
   const toContent = ({ files, recorded }) => `${files} ${readFileSync(recorded)}`;
@@ -56,7 +62,7 @@ function listDistinctImports(commit: string) {
 }
 
 for (const { name, file } of releases) {
-  test.concurrent(`repeating the imports of ${name} changes nothing`, async () => {
+  test.concurrent(`repeating the imports of ${name} removes only guessed copays`, async () => {
     await using store = await restore(file);
     const { url } = await store.start('api');
 
@@ -77,14 +83,17 @@ for (const { name, file } of releases) {
       const copies = files.map((path) => join(folder, store.commit, basename(path)));
       await Promise.all(copies.map((copy, index) => Bun.write(copy, Bun.file(files[index]))));
 
-      let before = await readPlans(url, importOrg);
-      if (kind === 'cms' && store.commit in additions) {
-        await runImport(url, importOrg, ...copies, '--replace');
-        const after = await readPlans(url, importOrg);
-        const [former, current] = [before, after].map((lines) => lines.map(({ plan }) => plan));
-        expect(new Set(compare(former, current))).toEqual(new Set(additions[store.commit]));
-        before = after;
+      const recordedPlans = await readPlans(url, importOrg);
+      const added = (kind === 'cms' && additions[store.commit]) || [];
+      if (added.length === 0) {
+        await runImport(url, importOrg, ...copies);
+        expect(await readPlans(url, importOrg)).toEqual(recordedPlans);
       }
+      await runImport(url, importOrg, ...copies, '--replace');
+      const before = await readPlans(url, importOrg);
+      const [former, current] = [recordedPlans, before].map((lines) => lines.map(({ plan }) => plan));
+      expect(new Set(compare(former.map(withoutCopay), current))).toEqual(new Set(added));
+
       await runImport(url, importOrg, ...copies);
       await runImport(url, importOrg, ...copies, '--replace');
       expect(await readPlans(url, importOrg)).toEqual(before);
