@@ -156,7 +156,8 @@ export const suites: readonly Suite[] = [
   tests('first-run', 400, ['test/first-run'], { tools: [debian12, debian13], long: true }),
   // It runs its own Docker Engine, whose images have the same Elasticsearch as the instances.
   tests('containers', 2_000, ['test/containers'], {
-    tools: [engines, containers, python],
+    tools: [engines, containers, kubernetes, python],
+    needsMicromamba: true,
     lock: 'machine',
     long: true,
   }),

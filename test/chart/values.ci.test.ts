@@ -112,7 +112,8 @@ test("the packaged chart has Compose's alerts, and scrapes each role as the job 
   expect(await runHelm(home, ['package', chart, '--destination', home])).toMatchObject({ code: 0 });
   const packaged = await render(everything, join(home, `planbase-${version}.tgz`));
   const [rule, monitor] = [find('PrometheusRule', packaged), find('PodMonitor', packaged)];
-  expect(rule.spec).toEqual(parse(read('compose/observability/alerts.yml')));
+  // alerts.ci.test.ts compares these with Compose's.
+  expect(rule).toEqual(find('PrometheusRule'));
   for (const { metadata } of [rule, monitor]) expect(metadata.labels.release).toBe('monitoring');
   const { selector, jobLabel, podMetricsEndpoints } = monitor.spec;
   for (const { spec } of packaged.filter(({ kind }) => kind === 'Deployment')) {
