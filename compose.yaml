@@ -20,6 +20,9 @@ x-no-proxy: &no-proxy
   no_proxy: &direct-hosts localhost,127.0.0.1,proxy,issuer,rabbitmq,es01,es02,es03,${no_proxy:-${NO_PROXY:-}}
   NO_PROXY: *direct-hosts
 
+# compose/compose.yml gives the reason.
+x-logging: &logging { driver: local }
+
 x-build: &build
   context: .
   args: { BUN_VERSION: '${BUN_VERSION:-1.5.0}' }
@@ -40,6 +43,7 @@ x-settings: &settings
 x-role: &role
   image: planbase-dev
   pull_policy: never
+  logging: *logging
   environment: *settings
   stop_grace_period: 15s
   depends_on:
@@ -53,6 +57,7 @@ x-role: &role
 x-command: &command
   image: planbase-dev
   pull_policy: never
+  logging: *logging
   environment:
     <<: *settings
     API_URL: http://proxy:8080
@@ -112,6 +117,7 @@ services:
     image: planbase-dev-issuer
     build: { <<: *build, target: issuer }
     pull_policy: build
+    logging: *logging
     environment:
       <<: *no-proxy
       ISSUER_URL: http://issuer:9000
@@ -123,6 +129,7 @@ services:
   # compose/compose.yml gives the reasons for the settings of the proxy, Redis, and RabbitMQ.
   proxy:
     image: nginx:1.30
+    logging: *logging
     environment: *no-proxy
     volumes:
       - ./compose/proxy/nginx.conf:/etc/nginx/nginx.conf:ro
@@ -140,6 +147,7 @@ services:
 
   redis:
     image: redis:8.10
+    logging: *logging
     command:
       - redis-server
       - --protected-mode no
@@ -159,6 +167,7 @@ services:
 
   rabbitmq:
     image: rabbitmq:4.2-management
+    logging: *logging
     hostname: rabbitmq
     entrypoint: [sh, /start.sh]
     command: [rabbitmq-server]

@@ -1,7 +1,12 @@
-# Planbase with Redis and RabbitMQ; Elasticsearch is in es-cluster.yml. To start, run in this folder:
-# ./secrets.sh && docker compose up -d --wait. See ../docs/operate/compose.md.
+# Planbase with Redis and RabbitMQ; Elasticsearch is in es-cluster.yml. To start, set AUTH_ISSUER in .env, and run in
+# this folder: ./secrets.sh && docker compose up -d --wait. See ../docs/operate/compose.md.
+
+# This driver keeps 100 MB of each container's log. Docker's default keeps all of it, on the disk that Redis needs.
+x-logging: &logging { driver: local }
+
 x-hardened: &hardened
   restart: unless-stopped
+  logging: *logging
   read_only: true
   tmpfs: [/tmp]
   cap_drop: [ALL]
@@ -26,8 +31,13 @@ x-role: &role
     # `docker compose up` replaces all processes at once.
     OUTDATED_INDEX: ${OUTDATED_INDEX:-rebuild}
     # Existing installations may set these in the shell or with --env-file instead. New settings don't go here.
-    AUTH_ISSUER: ${AUTH_ISSUER}
-    AUTH_HTTP_ISSUER: ${AUTH_HTTP_ISSUER}
+    AUTH_ISSUER: >-
+      ${AUTH_ISSUER:?Planbase needs an identity provider.
+      In compose/.env, set AUTH_ISSUER to your provider's URL.
+      Or, for a trial in which anyone gets a token, set AUTH_ISSUER=http://issuer:9000
+      and add :dev-issuer.yml to the end of COMPOSE_FILE.
+      See docs/operate/compose.md}
+    AUTH_HTTP_ISSUER: ${AUTH_HTTP_ISSUER:-}
     AUTH_AUDIENCE: ${AUTH_AUDIENCE}
     AUTH_ISSUERS: ${AUTH_ISSUERS:-}
     AUTH_ORG_CLAIM: ${AUTH_ORG_CLAIM:-}
@@ -69,7 +79,6 @@ services:
       redis: { condition: service_healthy }
       rabbitmq: { condition: service_healthy }
       elasticsearch-users: { condition: service_completed_successfully }
-      issuer: { condition: service_healthy, required: false }
 
   relay:
     <<: *role
@@ -138,6 +147,7 @@ services:
   redis:
     image: redis:${REDIS_VERSION}
     restart: unless-stopped
+    logging: *logging
     command:
       - redis-server
       - /run/secrets/redis.conf
@@ -165,6 +175,7 @@ services:
   rabbitmq:
     image: rabbitmq:${RABBITMQ_VERSION}-management
     restart: unless-stopped
+    logging: *logging
     hostname: rabbitmq
     entrypoint: [sh, /start.sh]
     command: [rabbitmq-server]
@@ -187,23 +198,12 @@ services:
       timeout: 20s
       retries: 30
 
-  # For development only: gives any token to anybody.
+  # Runs only with dev-issuer.yml. Without that file, `up` removes the provider's container, because this asks for none.
+  # Compose would leave it running if the service were missing here, or in a profile that is off.
   issuer:
     <<: *hardened
-    profiles: [dev]
-    image: planbase-issuer:${PLANBASE_VERSION}
-    build:
-      context: ..
-      target: issuer
-      args: { BUN_VERSION: '${BUN_VERSION}' }
-    environment:
-      ISSUER_URL: http://issuer:9000
-      ISSUER_BROWSER_URL: http://127.0.0.1:9000
-      ISSUER_API_URL: http://${API_ADDRESS}
-      ISSUER_CLIENT_SECRET_FILE: /run/secrets/issuer_client_secret
-    secrets: [issuer_client_secret]
-    ports: ['127.0.0.1:9000:9000']
-    mem_limit: 256m
+    image: planbase:${PLANBASE_VERSION}
+    deploy: { replicas: 0 }
 
   prometheus:
     <<: *hardened

@@ -1,7 +1,12 @@
 # Three Elasticsearch nodes with authentication and TLS. The profile kibana adds Kibana.
+
+# compose.yml gives the reason.
+x-logging: &logging { driver: local }
+
 x-node: &node
   image: docker.elastic.co/elasticsearch/elasticsearch:${ELASTIC_VERSION}
   restart: unless-stopped
+  logging: *logging
   # The image rejects a password file that others can read, so pass the password by the environment.
   entrypoint: [/bin/tini, --, bash, -c]
   command:
@@ -81,6 +86,7 @@ services:
   # Creates the certificates, then exits.
   certificates:
     image: docker.elastic.co/elasticsearch/elasticsearch:${ELASTIC_VERSION}
+    logging: *logging
     user: '0'
     entrypoint: [bash, /certificates.sh]
     volumes:
@@ -91,6 +97,7 @@ services:
   # Sets up the users of Planbase and Kibana, then exits.
   elasticsearch-users:
     image: docker.elastic.co/elasticsearch/elasticsearch:${ELASTIC_VERSION}
+    logging: *logging
     # The image's own user cannot read the files of a checkout that was made with umask 027.
     user: '0'
     entrypoint: [bash, /users.sh]
@@ -108,6 +115,7 @@ services:
     profiles: [kibana]
     image: docker.elastic.co/kibana/kibana:${ELASTIC_VERSION}
     restart: unless-stopped
+    logging: *logging
     depends_on:
       elasticsearch-users: { condition: service_completed_successfully }
     entrypoint: [/bin/tini, --, bash, -c]

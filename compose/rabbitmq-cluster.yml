@@ -2,6 +2,7 @@
 x-node: &node
   image: rabbitmq:${RABBITMQ_VERSION}-management
   restart: unless-stopped
+  logging: { driver: local }
   mem_limit: 512m
   stop_grace_period: 30s
   # After a stop, the first node becomes healthy only once a second one runs, so these must not wait for its health.

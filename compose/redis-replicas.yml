@@ -12,6 +12,7 @@ x-server: &server
   <<: *lookups
   image: redis:${REDIS_VERSION}
   restart: unless-stopped
+  logging: { driver: local }
   # Redis would not collect the processes that the start scripts leave behind.
   init: true
   entrypoint: [sh, /start.sh]

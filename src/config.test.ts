@@ -298,9 +298,8 @@ test('ignores the variables that Kubernetes injects for Services, without a warn
   expect(warnings({ REDIS_PORT: '6379' })).toEqual(['REDIS_PORT is not a known setting and is ignored.']);
 });
 
-test('the variables of compose/.env give no warning but that about the development issuer', async () => {
+test('the variables of compose/.env give no warning', async () => {
   const env = parseEnv(await Bun.file(join(import.meta.dir, '..', 'compose', '.env')).text());
-  expect(warnings({ ...env, AUTH_CLIENT_SECRET_FILE: '/secret' })).toEqual([
-    expect.stringContaining('AUTH_ISSUER is not https'),
-  ]);
+  const own = { AUTH_ISSUER: 'https://login.example', AUTH_CLIENT_SECRET_FILE: '/secret' };
+  expect(warnings({ ...env, ...own })).toEqual([]);
 });

@@ -56,7 +56,9 @@ jobs:
     permissions:
       contents: read
     env:
-      COMPOSE_PROFILES: dev,kibana
+      AUTH_ISSUER: http://issuer:9000
+      COMPOSE_FILE: es-cluster.yml:compose.yml:dev-issuer.yml
+      COMPOSE_PROFILES: kibana
     defaults:
       run:
         shell: bash

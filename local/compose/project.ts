@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { Names } from '../../src/names.ts';
 import { toEndpoints } from '../endpoints.ts';
-import { containerName, readVariables } from '../engines/containers.ts';
+import { containerName } from '../engines/containers.ts';
 import { docker } from '../engines/docker.ts';
 import type { Environment, Instance } from '../instance.ts';
 import { composeSecretFolder } from './secrets.ts';
@@ -48,7 +48,7 @@ export async function listContainers(instance: Instance): Promise<string[]> {
 }
 
 function toArguments(instance: Instance): string[] {
-  const files = ['es-cluster.yml', 'compose.yml', 'dev.yml', 'dev.override.yml']
+  const files = ['es-cluster.yml', 'compose.yml', 'dev-issuer.yml', 'dev.yml', 'dev.override.yml']
     .map((name) => join(instance.root, 'compose', name))
     .filter((path) => existsSync(path));
   return ['compose', '--project-name', projectName(instance), ...files.flatMap((path) => ['--file', path])];
@@ -69,7 +69,6 @@ function toVariables(instance: Instance, env: Environment): Environment {
       AUTH_AUDIENCE: 'planbase',
     }),
     API_ADDRESS: `127.0.0.1:${instance.ports.api}`,
-    COMPOSE_PROFILES: `dev,${env['COMPOSE_PROFILES'] || readVariables(instance)['COMPOSE_PROFILES'] || 'dev'}`,
     DEV_SECRETS: composeSecretFolder(instance),
     NAME_PREFIX: new Names(env['NAME_PREFIX'] || undefined).scope,
     PLANBASE_VERSION: 'dev',

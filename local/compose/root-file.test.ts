@@ -43,7 +43,7 @@ test("no container asks a company's proxy for itself or another container", () =
 });
 
 test("production's files leave the noProxy of Docker's configuration alone", () => {
-  for (const file of ['.env', 'compose.yml', 'es-cluster.yml'])
+  for (const file of ['.env', 'compose.yml', 'dev-issuer.yml', 'es-cluster.yml'])
     expect(read(`compose/${file}`)).not.toMatch(/no_proxy/i);
 });
 

@@ -150,6 +150,6 @@ function listImages(instance: Instance): Readonly<Record<Engine, string>> {
 }
 
 /** Returns the variables of compose/.env. Those of the environment take precedence, as with `docker compose`. */
-export function readVariables({ root }: Instance): Readonly<Record<string, string | undefined>> {
+function readVariables({ root }: Instance): Readonly<Record<string, string | undefined>> {
   return { ...parseEnv(readFileSync(join(root, 'compose', '.env'), 'utf8')), ...process.env };
 }

@@ -72,7 +72,8 @@ interface Service {
 
 /** Returns the services of compose files without the override. */
 async function services(...files: readonly string[]): Promise<Readonly<Record<string, Service>>> {
-  const text = await composeFiles(engine, files, ['--profile', '*', 'config', '--format', 'json'], {});
+  const config = ['--profile', '*', 'config', '--format', 'json'];
+  const text = await composeFiles(engine, files, config, { AUTH_ISSUER: 'https://login.example' });
   return JSON.parse(text).services;
 }
 
@@ -160,7 +161,8 @@ test('Elasticsearch needs nothing of the host, unless an optional file asks for 
 });
 
 test('only one service builds each image', async () => {
-  const built = Object.values(await services('es-cluster.yml', 'compose.yml')).filter(({ build }) => build);
+  const all = await services('es-cluster.yml', 'compose.yml', 'dev-issuer.yml');
+  const built = Object.values(all).filter(({ build }) => build);
   expect(built.map(({ image }) => image)).toEqual(['planbase:latest', 'planbase-issuer:latest']);
 });
 

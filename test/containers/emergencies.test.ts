@@ -10,7 +10,7 @@ import { type Installation, prepareInstallation, standIns, tar } from './install
  * An operator meets the manual's emergencies with the manual's own commands: first in the default installation, and then
  * in one with Redis replicas and three RabbitMQ nodes. Each test continues with the volumes of the one before it.
  */
-const files = `es-cluster.yml:compose.yml:${standIns}`;
+const files = `es-cluster.yml:compose.yml:dev-issuer.yml:${standIns}`;
 /** A file that only the image of the newer version has. */
 const newerFile = 'examples/newer';
 let engine: Engine;
@@ -135,7 +135,7 @@ describe('an installation with Redis replicas and three RabbitMQ nodes', () => {
   beforeAll(async () => {
     await site.shell('docker compose down --volumes');
     site.set({
-      COMPOSE_FILE: `es-cluster.yml:compose.yml:redis-replicas.yml:rabbitmq-cluster.yml:${standIns}`,
+      COMPOSE_FILE: `es-cluster.yml:compose.yml:dev-issuer.yml:redis-replicas.yml:rabbitmq-cluster.yml:${standIns}`,
     });
     await site.shell('docker compose up -d --wait');
   });

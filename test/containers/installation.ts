@@ -19,7 +19,7 @@ export async function prepareInstallation(engine: Engine, settings: Readonly<Rec
   await buildImages(engine, tar);
   const site = openInstallation(engine);
   site.save('secrets/elasticsearch_urls', 'http://es01:9200');
-  site.set({ ...variables, COMPOSE_PROFILES: 'dev', ...settings });
+  site.set({ ...variables, COMPOSE_PROFILES: '', ...settings });
   return site;
 }
 

@@ -8,7 +8,7 @@ import { type Installation, prepareInstallation, sentinels, servers, standIns, t
  * One installation with Redis replicas goes through the later changes of the manual, with the manual's own commands.
  * Each test continues with the volumes of the one before it, and ends by looking for every write that was confirmed.
  */
-const files = `es-cluster.yml:compose.yml:redis-replicas.yml:${standIns}`;
+const files = `es-cluster.yml:compose.yml:dev-issuer.yml:redis-replicas.yml:${standIns}`;
 const raisedLimits = servers.map(() => 8 * 2 ** 30);
 let engine: Engine;
 let site: Installation;

@@ -9,13 +9,14 @@ import type { Engine } from './engine.ts';
 const projectRoot = join(import.meta.dir, '..', '..');
 const images = join(import.meta.dir, 'images');
 
-/** Variables of compose/.env, with changes for the replacement images. */
+/** Variables of compose/.env, with changes for the replacement images and the development provider. */
 export const variables: Readonly<Record<string, string>> = {
   ...(parseEnv(readFileSync(join(projectRoot, 'compose', '.env'), 'utf8')) as Record<string, string>),
   ELASTIC_VERSION: '7.17.29',
   ES_MEMORY: '900m',
   ES_HEAP: '384m',
-  COMPOSE_PROFILES: 'dev,observability',
+  COMPOSE_PROFILES: 'observability',
+  AUTH_ISSUER: 'http://issuer:9000',
 };
 
 /** The images of the compose files, by their target in images/Dockerfile. */
@@ -89,9 +90,10 @@ function fetchPackages(context: string): void {
   if (install.exitCode !== 0) throw new Error(`bun install failed: ${install.stderr}`);
 }
 
-/** Runs `docker compose` with the override. */
+/** Runs `docker compose` with the development provider and the override. */
 export function compose(engine: Engine, ...args: readonly string[]): Promise<string> {
-  return composeFiles(engine, ['es-cluster.yml', 'compose.yml', '../test/containers/override.yml'], args);
+  const files = ['es-cluster.yml', 'compose.yml', 'dev-issuer.yml', '../test/containers/override.yml'];
+  return composeFiles(engine, files, args);
 }
 
 /** Runs `docker compose` with these files, relative to compose/. */
