@@ -101,6 +101,17 @@ test.each([
   await expect(pages.next()).rejects.toMatchObject({ code: 'unavailable' });
 });
 
+test('a scan fails at its end if a page was skipped', async () => {
+  answer = { status: 200, body: { ...found, hits: { hits: [{ _id: 'a' }], total: { value: 2 } } } };
+  const pages = scan(search, 'any', { match_all: {} }, []);
+  await pages.next();
+  answer = { status: 200, body: { ...found, hits: { hits: [], total: { value: 2 } } } };
+  await expect(pages.next()).rejects.toMatchObject({
+    code: 'unavailable',
+    detail: expect.stringContaining('1 of 2 documents'),
+  });
+});
+
 test('one document of three that cannot be read is not taken for a missing one', async () => {
   answer = {
     status: 200,

@@ -56,7 +56,7 @@ export interface ScanPage {
 
 /**
  * Reads every document that matches a query, from all shards, page by page and in no particular order, as of the last
- * refresh before the first page. Throws `Failure('unavailable')`.
+ * refresh before the first page. Throws `Failure('unavailable')`, also after the last page if one was skipped.
  *
  * @param fields the fields of `source` to read
  * @param size maximum number of documents per page
@@ -82,18 +82,24 @@ export async function* scan(
     }),
   );
   try {
+    // With track_total_hits the total is an object.
+    const total = (answer.hits.total as { value: number }).value;
+    let count = 0;
     for (;;) {
       if (answer._shards.failed > 0 || answer.timed_out) {
         throw new Failure('unavailable', 'A shard did not respond. Try again.');
       }
-      const { hits, total } = answer.hits;
-      if (hits.length === 0) return;
-      // With track_total_hits the total is an object.
-      yield { documents: hits.map(stored), total: (total as { value: number }).value };
+      const { hits } = answer.hits;
+      if (hits.length === 0) break;
+      count += hits.length;
+      yield { documents: hits.map(stored), total };
       answer = await mapSearchErrors(
         search.scroll<Stored['source']>({ scroll_id: answer._scroll_id ?? '', scroll: keepAlive }),
       );
     }
+    // If an answer is lost, the client asks again, and gets the page after the lost one.
+    if (count !== total)
+      throw new Failure('unavailable', `Elasticsearch returned ${count} of ${total} documents. Try again.`);
   } finally {
     // If the scroll cannot be released now, it expires by itself.
     await search.clearScroll({ scroll_id: answer._scroll_id ?? '' }).catch(() => {});

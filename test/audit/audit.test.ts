@@ -2,6 +2,8 @@ import { beforeAll, describe, expect, test } from 'bun:test';
 import type { Finding } from '../../src/maintenance/audit/finding.ts';
 import { requestRepairs } from '../../src/store/indexing/repair.ts';
 import type { Ran } from '../support/command.ts';
+import { maintenance, runInProcess, saying } from '../support/command-in-process.ts';
+import { changeAnswers, disturbOnDemand } from '../support/elasticsearch-proxy.ts';
 import {
   type Document,
   findRouting,
@@ -185,6 +187,17 @@ test('audit --repair leaves no differences', async () => {
   const { code, lines } = await planbase.run('audit', '--repair', '--history');
   expect({ code, last: lines.at(-1) }).toEqual({ code: 0, last: 'No differences.' });
   await planbase.untilAtRest();
+});
+
+test('an audit gives no verdict if a page of documents was lost', async () => {
+  const { url, during } = disturbOnDemand();
+  // The only page is lost, so the answer that arrives is the empty one after it.
+  const losePage = changeAnswers(/_search$/, (answer) => {
+    if (answer._scroll_id !== undefined) answer.hits.hits = [];
+  });
+  const audit = () =>
+    runInProcess(maintenance, ['audit'], { ...process.env, ...planbase.settings, ELASTICSEARCH_URLS: url });
+  expect(await during(losePage, audit)).toEqual(saying(3, 'documents. Try again.'));
 });
 
 test('the repair of a plan removes a copy of its document from another shard', async () => {

@@ -196,7 +196,7 @@ test('a backup fails if Elasticsearch leaves out one revision', async () => {
         ({ _source }) => _source?.body === undefined || _source.revision !== firsts[1],
       );
   });
-  expect(await during(leaveOneOut, backUp)).toEqual(saying(1, 'did not return all revisions'));
+  expect(await during(leaveOneOut, backUp)).toEqual(saying(3, 'documents. Try again.'));
   expect(readdirSync(folder)).not.toContain('manifest.json');
 });
 

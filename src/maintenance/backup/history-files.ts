@@ -135,11 +135,6 @@ function chooseName(former: Former | undefined, position: number): string {
 
 async function* readDocuments(search: Search, revisions: readonly number[]) {
   const query = { terms: { revision: [...revisions] } };
-  let missing: number | undefined;
-  for await (const { documents, total } of scan(search, search.names.history, query, ['*'], pageRevisions)) {
-    missing = (missing ?? total) - documents.length;
+  for await (const { documents } of scan(search, search.names.history, query, ['*'], pageRevisions))
     yield documents.map(({ source }) => source);
-  }
-  // A page is skipped if its answer was lost and the client has asked again.
-  if (missing) throw new BackupError('Elasticsearch did not return all revisions. Try again.');
 }
