@@ -2,7 +2,8 @@
 export async function manage(method: string, path: string, body?: unknown): Promise<Response> {
   const management = new URL(process.env['RABBITMQ_MANAGEMENT_URL'] ?? '');
   const authorization = `Basic ${btoa(`${management.username}:${management.password}`)}`;
-  const response = await fetch(`${management.origin}/api/${path}`, {
+  const prefix = management.pathname.replace(/\/$/, '');
+  const response = await fetch(`${management.origin}${prefix}/api/${path}`, {
     method,
     headers: { authorization, ...(body !== undefined && { 'content-type': 'application/json' }) },
     ...(body !== undefined && { body: JSON.stringify(body) }),

@@ -27,6 +27,23 @@ test('finds alarms, and own queues that are no quorum queues or lack copies', as
   ]);
 });
 
+test('finds the management API under a path prefix, and says where it has looked in vain', async () => {
+  await using management = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    routes: {
+      '/tools/rabbitmq/api/nodes': Response.json([{ name: 'a', mem_alarm: true }]),
+      '/tools/rabbitmq/api/queues': Response.json([]),
+    },
+    fetch: () => new Response(null, { status: 404 }),
+  });
+  const check = (path: string) =>
+    checkQueues(management.url.origin + path, { namePrefix: 'own', retryDelaysMs: [100] });
+  for (const path of ['/tools/rabbitmq', '/tools/rabbitmq/', '/tools/rabbitmq/#/queues'])
+    expect(await check(path)).toMatchObject([{ problem: expect.stringMatching(/^a has .* alarm/) }]);
+  await expect(check('/tools/rabbitmq/api')).rejects.toThrow('404 for /tools/rabbitmq/api/api/nodes');
+});
+
 /** Checks a work queue that has each of these states in turn, and then keeps the last one. The other one is healthy. */
 async function checkStates(states: readonly object[], rabbitmqUrl = 'amqp://broker', vhost = '/') {
   const healthy = { vhost, type: 'quorum', members: ['a'], online: ['a'], consumers: 1, messages: 9 };

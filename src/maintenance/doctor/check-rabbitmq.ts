@@ -169,12 +169,16 @@ function checkAlarmsAndCopies(nodes: readonly Node[], queues: readonly Queue[]):
 }
 
 async function get(managementUrl: string, what: string): Promise<unknown> {
-  const url = new URL(`/api/${what}`, managementUrl);
+  const url = new URL(managementUrl);
+  // The URL's path is RabbitMQ's `management.path_prefix`, or that of a proxy.
+  url.pathname = `${url.pathname.replace(/\/$/, '')}/api/${what}`;
   const response = await fetch(url, { signal: AbortSignal.timeout(answerMs) });
   if (response.ok) return response.json();
   // RabbitMQ answers 401 both to a wrong password and to a user without the tag. Only its reason tells them apart.
   const body = (await response.json().catch(() => undefined)) as { readonly reason?: unknown } | undefined;
   const reason = typeof body?.reason === 'string' ? ` ${JSON.stringify(body.reason)}` : '';
+  if (response.status === 404)
+    throw new Error(`the management API returned 404 for ${url.pathname}. Give its address without /api`);
   const need = response.status === 401 ? '. It needs the password of a user with the tag monitoring' : '';
   throw new Error(`the management API returned ${response.status}${reason}${need}`);
 }
