@@ -53,9 +53,16 @@ end
 
 -- Queues the next page of failed (rejected) plans for indexing, which makes them pending again. Does nothing unless
 -- `retryFailed`, the cursor of that page, is set.
+--
+-- Each Redis process orders a hash in its own way, so after a restart or a failover the cursor would skip plans. The
+-- scan therefore starts again unless `retryFailedRun` is the `run_id` of this process.
 local function retry_failed_page()
-  local cursor = redis.call('HGET', STATE, 'retryFailed')
+  local cursor, cursor_run = unpack(redis.call('HMGET', STATE, 'retryFailed', 'retryFailedRun'))
   if not cursor then return end
+  -- Claims must go on even if a managed service refuses INFO in a function.
+  local info = redis.pcall('INFO', 'server')
+  local run = type(info) == 'string' and string.match(info, 'run_id:(%w+)') or ''
+  if run ~= cursor_run then cursor = '0' end
   local found = redis.call('HSCAN', FAILED, cursor, 'COUNT', 200)
   local failed = found[2]
   for i = 1, #failed, 2 do
@@ -63,9 +70,9 @@ local function retry_failed_page()
     retry_plan(plan, redis.call('HGET', plan_key(plan), 'org'), failed[i + 1])
   end
   if found[1] == '0' then
-    redis.call('HDEL', STATE, 'retryFailed')
+    redis.call('HDEL', STATE, 'retryFailed', 'retryFailedRun')
   else
-    redis.call('HSET', STATE, 'retryFailed', found[1])
+    redis.call('HSET', STATE, 'retryFailed', found[1], 'retryFailedRun', run)
   end
 end
 
