@@ -29,7 +29,7 @@ const logger = createLogger('doctor', 'silent');
 const options = {
   'rabbitmq-management': {
     value: 'URL',
-    text: 'Also check nodes and queues through the management API: http://USER:PASSWORD@HOST:15672',
+    text: 'Also check nodes and queues through the management API: http://USER:PASSWORD@HOST:15672, followed by its path prefix if it has one',
   },
   token: { value: 'TOKEN', text: 'Also check whether the API would accept this access token.' },
   json: {
@@ -42,7 +42,7 @@ export const doctor = defineCommand(
   'check how Planbase and its engines are configured',
   {
     purpose:
-      'Checks that Planbase, its engines, and the identity provider are configured for production, and that no write is lost. ' +
+      'Checks that Planbase, its engines, and the identity provider are configured for production, and whether the history has writes that Redis has lost. ' +
       'It changes nothing. Each finding says what is wrong, what the risk is, and how to fix it. Kernel settings are checked for ' +
       'engines on this machine. See docs/operate/systemd.md.',
     options,

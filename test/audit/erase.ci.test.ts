@@ -44,6 +44,6 @@ test('erases only what has left the stream, keeps existing plans, and brings no 
   expect(await get('/v1/change-sets')).not.toHaveProperty('gapAt');
   expect((await transact([undo(edited)])).status).toBe(404);
   expect((await neighbor.get('/v1/revisions')).items).toHaveLength(1);
-  expect((await run('recover')).lines[0]).toContain('No plans are lost');
+  expect((await run('recover')).lines[0]).toContain('The history shows no lost plans');
   await planbase.expectConsistent();
 });

@@ -56,7 +56,7 @@ test("fails if one revision is not erased, and keeps a plan's deletion until the
   expect(await during(failOne, erase)).toEqual(saying(3, 'did not erase every revision'));
   expect(await listHistory()).toEqual(['create b', 'replace a', 'replace b', 'delete a', 'delete c']);
   // Without its deletion, the remaining revision would seem to be a lost write.
-  expect(await run('recover')).toEqual(saying(0, 'No plans are lost.'));
+  expect(await run('recover')).toEqual(saying(0, 'The history shows no lost plans.'));
   expect(await erase()).toEqual(saying(0, 'Erased 3 revisions'));
   expect(await listHistory()).toEqual(['create b', 'replace b']);
 });

@@ -1,16 +1,19 @@
 /** `recover` overwrites plans. test/operations/losses.long.test.ts also runs it beside Planbase's processes. */
 import { expect, test } from 'bun:test';
 import { changedMeanwhile, writeBack } from '../../src/maintenance/backup/recover.ts';
+import { checkLosses } from '../../src/maintenance/doctor/check-losses.ts';
 import { accept } from '../../src/maintenance/losses/settle.ts';
 import { readBounds } from '../../src/maintenance/losses/survey.ts';
 import { countLostPlans } from '../../src/maintenance/losses/watch.ts';
 import { readHead } from '../../src/store/feed/exports.ts';
 import { noteGap } from '../../src/store/history-gap.ts';
 import { readManyIndexing } from '../../src/store/reads.ts';
+import { readStartTime } from '../../src/store/start-time.ts';
 import { saying } from '../support/command-in-process.ts';
 import { planNamed, startEngines } from '../support/own-engines.ts';
 import { takeSnapshot } from '../support/redis.ts';
 import { countCalls } from '../support/redis-stats.ts';
+import { restartRedis } from '../support/restart-redis.ts';
 import { until } from '../support/until.ts';
 
 const plans = ['a', 'b', 'c'].map((id) => planNamed(id));
@@ -52,7 +55,7 @@ test('lists lost writes without a change, and writes back all but the one that s
 
   expect(await recover('--write')).toEqual(saying(1, 'Lost writes that others have followed: 1.'));
   expect(await readAll()).toEqual([edit(a), later, edit(c)]);
-  expect(await recover('--plan', 'b', '--write')).toEqual(saying(0, 'Nothing of b is lost.'));
+  expect(await recover('--plan', 'b', '--write')).toEqual(saying(0, 'The history shows no lost write of b.'));
   expect(await readAll()).toEqual([edit(a), edit(later), edit(c)]);
 });
 
@@ -103,6 +106,62 @@ test('does not create a plan whose deletion a gap in the history could hide, unl
   expect(await read('created')).toEqual(created);
 });
 
+/** Returns the beginning and the end of the unchecked span with this cause, in ms. */
+function readSpan(said: string, cause: string): number[] {
+  const [, ...times] = new RegExp(`^  From (\\S+) to (\\S+): ${cause}`, 'm').exec(said) ?? [];
+  return times.map((time) => Date.parse(time));
+}
+
+test('recover and doctor name the time of lost writes that had not reached the history', async () => {
+  const engines = await startEngines();
+  const { put, run, read, storeHistory } = engines;
+  await put(a);
+  const comeBack = await takeSnapshot(engines.redis);
+  const recorded = await put(b);
+  await storeHistory();
+  const unrecorded = await put(c);
+  await comeBack();
+  await storeHistory();
+
+  const written = await run('recover', '--write');
+  expect([await read('b'), await read('c')]).toEqual([b, undefined]);
+  expect(written).toEqual(saying(0, 'The history shows no lost plans.'));
+  await storeHistory();
+  const [{ note }] = await checkLosses(engines);
+  for (const said of [written.said, (await run('recover')).said, note]) {
+    const [from, until] = readSpan(said, 'Redis lost writes');
+    expect(from).toBe(Math.floor(recorded / 1_000));
+    expect(until).toBeGreaterThanOrEqual(Math.floor(unrecorded / 1_000));
+  }
+});
+
+test('names the time before a restart, although the history has none of the writes that it has lost', async () => {
+  const engines = await startEngines();
+  const { redis, put, run, storeHistory } = engines;
+  const kept = await put(a);
+  await storeHistory();
+  const comeBack = await takeSnapshot(redis);
+  const unrecorded = await put(b);
+  await comeBack();
+  // Redis tells only the second of its start.
+  await until('the second has ended', 0, async () => Date.now() > Math.ceil(kept / 1_000_000) * 1_000);
+  const { store } = await restartRedis(redis);
+
+  const { said } = await run('recover');
+  const end = (await readStartTime(store)) / 1_000 + 1_000;
+  expect(readSpan(said, 'Redis was started')).toEqual([Math.floor(kept / 1_000), end]);
+  expect(end).toBeGreaterThan(unrecorded / 1_000);
+});
+
+test('doctor says that it has not checked an empty Redis whose history has revisions', async () => {
+  const engines = await startAndLose(() => {});
+  await engines.readHistory();
+  await engines.store.redis.flushall();
+  expect(await checkLosses(engines)).toEqual([
+    { part: 'redis', note: expect.stringContaining('Redis has no store') },
+  ]);
+});
+
 test('waits until the history has every change', async () => {
   const { store, put, run, storeHistory } = await startAndLose(() => {});
   await put(edit(b));
@@ -118,7 +177,7 @@ test('waits until the history has every change', async () => {
   );
   expect(hasEnded).toBe(false);
   await storeHistory();
-  expect(await running).toEqual(saying(0, 'No plans are lost.'));
+  expect(await running).toEqual(saying(0, 'The history shows no lost plans.'));
 });
 
 test('does not overwrite a plan that has changed since its loss was found', async () => {

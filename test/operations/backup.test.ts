@@ -145,7 +145,7 @@ test('writes after a backup are recovered from the history', async () => {
   await replace({ ...giver, linkedPlanServices: kept });
   await planbase.create({ ...heir, linkedPlanServices: [moved] });
   await planbase.untilAtRest();
-  expect(await succeed('recover')).toEqual(['No plans are lost.']);
+  expect((await succeed('recover'))[0]).toBe('The history shows no lost plans.');
 
   await stopRoles();
   await redis.store.redis.flushall();
@@ -153,7 +153,8 @@ test('writes after a backup are recovered from the history', async () => {
   await Promise.all([planbase.replace('api'), startRoles()]);
   await planbase.untilAtRest();
   const listed = await run('recover');
-  expect([listed.code, listed.lines.length]).toEqual([1, 7]);
+  const countReported = ({ lines }) => lines.findIndex((line) => line.includes('times cannot be checked'));
+  expect([listed.code, countReported(listed)]).toEqual([1, 7]);
   for (const [plan, text] of [
     [changed, 'replace by'],
     [deleted, 'Delete it again'],
@@ -163,7 +164,7 @@ test('writes after a backup are recovered from the history', async () => {
   }
   expect((await request('GET', pathOf(created))).status).toBe(404);
   const written = await run('recover', '--write');
-  expect([written.code, written.lines.length]).toEqual([0, 7]);
+  expect([written.code, countReported(written)]).toEqual([0, 7]);
   expect(written.errors).toContain('no tax credit:\n  example.com  TX 2026\nTo get them back');
   expect((await runCommand(['recover'], { ...planbase.settings, INSURANCE: 'off' })).errors).not.toContain(
     'Market',

@@ -38,7 +38,7 @@ async function run(...args) {
 }
 
 const saying = (code, text) => ({ code, said: expect.stringContaining(text) });
-const allIsWell = saying(0, 'No plans are lost.');
+const allIsWell = saying(0, 'The history shows no lost plans.');
 const complete = saying(0, 'The backup is complete');
 
 async function lose(work) {
@@ -129,7 +129,7 @@ test('doctor, the pipeline, and the metric report a loss until it is recovered',
   const plan = await create();
   await lose(() => edit(plan, { deductible: 1 }));
   await roles['history-consumer'].stop();
-  const warning = 'Redis has lost confirmed writes to 1 plan.';
+  const warning = 'Redis has lost confirmed writes to at least 1 plan.';
   expect(await run('doctor')).toEqual(saying(1, warning));
   await planbase.replace('history-consumer');
   await until('the loss is noticed', waitMs, async () => (await readWarnings()).includes(warning));
@@ -148,7 +148,7 @@ test('a later write is kept, and the lost values are applied only on request', a
   await edit(await edit(repeated, { deductible: 1 }), { deductible: 3 });
   const named = await run('recover', '--write');
   expect(named).toEqual(saying(1, '/planCostShares/deductible was 1, and is 2000 now'));
-  expect(named.said).not.toMatch(new RegExp(`No plans are lost|${repeated.objectId}`));
+  expect(named.said).not.toMatch(new RegExp(`The history shows no lost plans|${repeated.objectId}`));
   expect((await read(plan)).planCostShares).toMatchObject({ deductible: 2000, copay: 2 });
 
   expect((await run(.../recover --plan .*/.exec(named.said)[0].split(' '))).code).toBe(0);
@@ -208,7 +208,10 @@ test('recover says that a lost deletion stops backups, and its command ends that
 
 test('recover gives no advice about markets if no plan is in one', async () => {
   await create();
-  expect(await run('recover')).toEqual({ code: 0, said: 'No plans are lost.\n' });
+  expect(await run('recover')).toEqual({
+    code: 0,
+    said: expect.stringMatching(/^The history shows no lost plans\.\n/),
+  });
 });
 
 test('a change set whose undo was lost is not shown as undone, and after recover as partly undone', async () => {
@@ -229,7 +232,7 @@ test('a change set whose undo was lost is not shown as undone, and after recover
   expect(await readLabel()).toBeUndefined();
   const recovered = await run('recover', '--write');
   expect(recovered).toEqual(saying(0, 'part of an undo. It was part of a transaction whose other writes'));
-  expect(recovered.said).not.toContain('No plans are lost');
+  expect(recovered.said).not.toContain('The history shows no lost plans');
   expect(await readLabel()).toMatchObject({ isWhole: false });
 
   await write([remove(wrong[0])]);

@@ -25,7 +25,7 @@ export function checkNamed(org: Org, { code, said }) {
     const isOpen = (line) => line.startsWith(`${id}  `) && !line.includes(': written as');
     const isNamed =
       said.split('\n').some(isOpen) &&
-      !said.includes('No plans are lost') &&
+      !said.includes('The history shows no lost plans') &&
       (after === undefined || code === 1);
     check(org, 'named', versionsSince.some(hasValues) || isNamed, `${id} is lost in silence`);
   }
@@ -33,5 +33,7 @@ export function checkNamed(org: Org, { code, said }) {
 
 export async function checkQuiet(store: DamagedStore, forEach: ForEach) {
   const { code, said } = await store.run(recover);
-  await forEach((org) => check(org, 'quiet', code === 0 && said.includes('No plans are lost.'), said));
+  await forEach((org) =>
+    check(org, 'quiet', code === 0 && said.includes('The history shows no lost plans.'), said),
+  );
 }

@@ -2,12 +2,15 @@
 import type { Engines } from '../../engines.ts';
 import { refreshHistory } from '../../es/history-index.ts';
 import { type Commit, readCommits, readHighestRevision } from '../../es/history-links.ts';
+import { mapRedisErrors } from '../../store/errors.ts';
 import { readHead } from '../../store/feed/exports.ts';
 import { readGap } from '../../store/history-gap.ts';
 import { readBirth } from '../../store/identity.ts';
 import { readManyIndexing } from '../../store/reads.ts';
+import { readStartTime } from '../../store/start-time.ts';
 import { untilComplete } from '../backup/recover.ts';
 import { Chain } from './chain.ts';
+import { type Span, UncheckedSpans } from './unchecked.ts';
 
 export interface Bounds {
   readonly head: number;
@@ -84,4 +87,13 @@ export async function surveyHistory(engines: Engines, bounds: Bounds, signal: Ab
     if (stored !== revision && !isForgotten) suspects.add(plan);
   }
   return { ...bounds, chain, suspects: [...suspects].sort() };
+}
+
+/** Returns the spans of time whose lost writes the history may lack. Throws `Failure('unavailable')`. */
+export async function findUnchecked(engines: Engines, bounds: Bounds, signal: AbortSignal): Promise<Span[]> {
+  const [seconds, microseconds] = await mapRedisErrors(engines.store.redis.time());
+  const now = Number(seconds) * 1_000_000 + Number(microseconds);
+  const spans = new UncheckedSpans({ now, started: await readStartTime(engines.store), gap: bounds.gap });
+  await followChain(engines, bounds, 0, signal, (commit, isOnChain) => spans.add({ ...commit, isOnChain }));
+  return spans.list();
 }
