@@ -63,3 +63,8 @@
       at: ^/status$
       before: ^200$
       after: ^400$
+
+- neverShown: The contract said that the property `cell` of a message is never set.
+  declarations:
+    - '^model_announcement\.go: .*Cell'
+    - '/Announcement\.java: .*(CELL|[cC]ell)'
