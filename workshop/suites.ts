@@ -20,7 +20,7 @@ import type { Tool } from './tools/tool.ts';
  *   others that use them.
  * - `machine`: the cores, because it depends on timing. It runs last.
  */
-export type Lock = 'store' | 'engines' | 'machine';
+type Lock = 'store' | 'engines' | 'machine';
 
 /** One group of checks of ./dev test. */
 export interface Suite {

@@ -48,7 +48,7 @@ export interface EncodedSteps {
 }
 
 /** Action and document of a step. */
-export type StepTarget = Pick<BulkStep, 'action' | 'index' | 'id'>;
+type StepTarget = Pick<BulkStep, 'action' | 'index' | 'id'>;
 
 /** The dependencies of `sendBulk`. */
 export interface BulkDeps {

@@ -4,7 +4,7 @@ import type { Search } from './client.ts';
 import { defaultCopies, noReplicas } from './copies.ts';
 
 /** An index that is named like this store's indices, or any other index that the alias for plans points to. */
-export interface Index {
+interface Index {
   /**
    * An index that was deleted and created again has another UUID. Undefined if Elasticsearch has created the index
    * automatically on a write: it lacks the mapping, so searches do not find its documents, and it counts as missing.

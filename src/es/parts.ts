@@ -29,7 +29,7 @@ export interface PartValue {
  * A list of objects, such as `otherTiers`. Searches treat its items as a relation that is named like their nested
  * field.
  */
-export interface PartList {
+interface PartList {
   readonly property: string;
   readonly relation: string;
   readonly values: readonly PartValue[];

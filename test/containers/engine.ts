@@ -17,7 +17,7 @@ export interface Engine {
   stop(): Promise<void>;
 }
 
-export interface RunOptions {
+interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Path of a file on this machine. */
   readonly input?: string;

@@ -8,7 +8,7 @@ const engines = /^src\/(store\/|es\/|consumers\/queues\/(broker|admin-channel)\.
 const loops = /^src\/(consumers\/(?!relay\/queue-gauges)|maintenance\/(rebuild|drift)\/)/;
 
 /** A call of `failpoint` in the source. */
-export interface SourceStep {
+interface SourceStep {
   readonly name: string;
   /** `src/…/file.ts:LINE` */
   readonly place: string;

@@ -1,7 +1,7 @@
 /** Keeps every write's true before and after. It shares no code with the product. */
 import type { Plan } from '../../src/plan/types.ts';
 
-export interface Stored {
+interface Stored {
   readonly revision: number;
   readonly plan: Plan;
 }

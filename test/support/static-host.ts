@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-export interface Visit {
+interface Visit {
   readonly method: string;
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;

@@ -59,7 +59,7 @@ export type Line =
   | { readonly document: RecordedDocument };
 
 /** A recorded store. */
-export interface Recording extends Origin {
+interface Recording extends Origin {
   /** Every change that was ever committed, oldest first. */
   readonly changes: readonly Change[];
 }
@@ -84,7 +84,7 @@ export async function restore(file: string): Promise<RecordedStore> {
 }
 
 /** Writes a recorded store into an empty Redis and Elasticsearch. */
-export async function load(file: string, { redis, names }: Store): Promise<Recording> {
+async function load(file: string, { redis, names }: Store): Promise<Recording> {
   const packed = await Bun.file(`${import.meta.dir}/stores/${file}`).bytes();
   const text = new TextDecoder().decode(Bun.gunzipSync(packed));
   const lines = text.trimEnd().split('\n');

@@ -1,6 +1,6 @@
 import { DOMParser, type Element } from '@xmldom/xmldom';
 
-export interface Failure {
+interface Failure {
   /** File, relative to the project, and line of the test. */
   readonly place: string;
   /** Undefined for a failure outside of a test. */

@@ -14,7 +14,7 @@ reportClosedConnections();
 const closeTimeoutMs = 2_000;
 
 /** The broker accepts no messages while it has an alarm (memory or disk). */
-export class BrokerBlockedError extends Error {
+class BrokerBlockedError extends Error {
   override readonly name = 'BrokerBlockedError';
 }
 

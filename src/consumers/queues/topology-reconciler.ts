@@ -44,7 +44,7 @@ export interface ReconcilerDeps extends RascalDeps {
 }
 
 /** A record of lost queues that all processes share. */
-export interface Losses {
+interface Losses {
   /** Takes or renews the lease for creating queues. Returns false if another process has it. */
   takeLease(ms: number): Promise<boolean>;
   /** Records that a queue was lost with its messages. */

@@ -31,7 +31,7 @@ const hasToken = (token: string): Query => ({ term: { joinTokens: token } });
 const noPlan = hasToken('-');
 
 /** Matches plans whose tokens say that they have an object of the subject's relation and code. */
-export const hasObject = (subject: Subject): Query => hasToken(toPresenceToken(subject));
+const hasObject = (subject: Subject): Query => hasToken(toPresenceToken(subject));
 
 /** The translation of one join. */
 export class Translation {

@@ -4,7 +4,7 @@
  */
 import { hasRun, listRuns, type Meaning, type Run, toParts, type Vocabulary, type Word } from './phrase.ts';
 
-export interface NamedCounty {
+interface NamedCounty {
   /** The FIPS code. */
   readonly county: string;
   readonly name: string;

@@ -29,7 +29,7 @@ const isAllWritten = (state: State, rules: Rules): boolean =>
   (!rules.backfillBeforeSwap || isBackfillEmpty(state)) && (!rules.rangeBeforeSwap || isRangeEmpty(state));
 
 /** Whether only plans that the next generation rejected prevent the end of the rebuild, which then fails. */
-export function isRefused(state: State): boolean {
+function isRefused(state: State): boolean {
   return isBackfillEmpty(state) && isRangeEmpty(state) && !hasNoRejections(state);
 }
 
@@ -153,7 +153,7 @@ export function forgetProgress(state: State): void {
 }
 
 /** Ends the rebuild: Redis has one generation again. The new epoch makes marks based on earlier reads fail. */
-export function end(state: State, live: number, rules: Rules): void {
+function end(state: State, live: number, rules: Rules): void {
   const { redis } = state;
   // After a loss of the live index, the range also makes plans pending, so it must remain.
   if (redis.seedDoubts === 0 || !rules.rangeOutlivesRebuild) endRange(redis);
