@@ -55,10 +55,7 @@ export const devConsole = defineCommand(
     // Fails before anything is typed.
     await getToken?.();
     const destination = async () => ({ url, token: await getToken?.() });
-    if (values.examples) {
-      const said = new Set<string>();
-      return (await sendExamples((text) => sendAll(text, destination, json, said))) ? 0 : 1;
-    }
+    if (values.examples) return (await sendExamples((text) => sendAll(text, destination, json))) ? 0 : 1;
     const [file] = operands;
     if (file === undefined && process.stdin.isTTY) {
       makeFolder(instance.top);
@@ -81,16 +78,11 @@ async function* openFile(file: string): Chunks {
   }
 }
 
-/**
- * Sends requests one after the other. Returns whether all succeeded.
- *
- * @param said if given, collects the printed advice, which is then not repeated
- */
+/** Sends requests one after the other. Returns whether all succeeded. */
 async function sendAll(
   text: string,
   destination: () => Promise<Destination>,
   asJson: boolean,
-  said?: Set<string>,
 ): Promise<boolean> {
   let succeeded = true;
   for (const request of parseConsole(text)) {
@@ -98,8 +90,7 @@ async function sendAll(
       if ('mistake' in request) throw new ExplainedError(request.mistake);
       const response = await send(request, await destination());
       console.log(`${request.method} ${request.path}: ${formatResponse(response, asJson)}\n`);
-      const advice = formatAdvice(response).filter((line) => !said?.has(line));
-      for (const line of advice) said?.add(line);
+      const advice = formatAdvice(response);
       if (advice.length > 0) console.error(`${advice.join('\n')}\n`);
       succeeded &&= response.status < 400;
     } catch (error) {

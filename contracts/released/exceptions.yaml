@@ -68,3 +68,20 @@
   declarations:
     - '^model_announcement\.go: .*Cell'
     - '/Announcement\.java: .*(CELL|[cC]ell)'
+
+- step: '`POST /v1/search` finds benefits, and `match` ignores case.'
+  contract:
+    - POST /v1/search optional-response-header-removed
+  answers:
+    - request: ^POST /v1/search$
+      sent: '^\{"size":0,"query":\{"(has_parent|match)":(?!.*allRelations)'
+      at: ^/body/total/value$
+    - request: ^POST /v1/search$
+      at: ^/headers/omitted-relations$
+
+- step: A misplaced part of a search gets 422.
+  answers:
+    - request: ^POST /v1/search$
+      at: ^/status$
+      before: ^200$
+      after: ^422$

@@ -2,7 +2,7 @@
 export interface SearchAdvice {
   /** Why a part of the search can have no effect, and what to write instead. From `Search-Advice` or `Warning`. */
   readonly advice: readonly string[];
-  /** The relations whose objects were left out of the hits, such as `benefit`. From the header `Omitted-Relations`. */
+  /** Always empty, because a search leaves out no relation. */
   readonly omittedRelations: readonly string[];
 }
 
@@ -14,6 +14,6 @@ export function readAdvice({ headers }: Pick<Response, 'headers'>): SearchAdvice
   const warnings = (headers.get('warning') ?? '').matchAll(/299 planbase "([^"]*)"/g);
   return {
     advice: Array.from([...strings, ...warnings], ([, text = '']) => text.replaceAll(/\\(.)/g, '$1')),
-    omittedRelations: headers.get('omitted-relations')?.match(/[^\s,]+/g) ?? [],
+    omittedRelations: [],
   };
 }

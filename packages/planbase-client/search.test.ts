@@ -4,11 +4,10 @@ import { failure, lost, open, problem } from './network.fixture.ts';
 
 const headers = {
   'search-advice': String.raw`"Write \"a, b\".", "Ends with \\", "Third"`,
-  'omitted-relations': 'benefit, rider',
 };
 const expected = {
   advice: ['Write "a, b".', 'Ends with \\', 'Third'],
-  omittedRelations: ['benefit', 'rider'],
+  omittedRelations: [],
 };
 const hits = [{ objectId: 'a' }];
 const page = (cursor?: string) => Response.json({ hits, cursor }, { headers });

@@ -150,7 +150,7 @@ test('the new child is written, patched, and read by its ID', async () => {
   expect(await readObject(rider.objectId)).toEqual({ ...rider, monthlyFee: 15 });
 });
 
-test('the new child finds its plan, and is a hit only if a search asks for it', async () => {
+test('the new child finds its plan, and is a hit like any other object', async () => {
   await untilSearchable(own.objectId);
   expect(await findByFee(15)).toEqual([own.objectId]);
   const asking = [
@@ -160,13 +160,8 @@ test('the new child finds its plan, and is a hit only if a search asks for it', 
   ];
   for (const query of [...asking, { ids: { values: [rider.objectId] } }])
     expect(await findHits(query)).toMatchObject([{ relation: 'rider', source: { monthlyFee: 15 } }]);
-  // Existing clients do not know its relation.
-  const all = { term: { planId: own.objectId } };
-  for (const query of [all, { bool: { should: [all, { term: { relation: 'benefit' } }] } }]) {
-    const relations = (await findHits(query)).map(({ relation }) => relation);
-    expect(relations).toContain('planCostShare');
-    expect(relations).not.toContain('rider');
-  }
+  const all = await findHits({ term: { planId: own.objectId } });
+  expect(all.map(({ relation }) => relation)).toContain('rider');
 });
 
 test('the new child and the new property have paths', async () => {

@@ -44,7 +44,7 @@ describe('./dev console', () => {
   test('--examples shows each of the eight queries with its hits', async () => {
     const command = [process.execPath, 'cli/main.ts', 'console', '--examples'];
     const { code, output, errors } = await readEnd(Bun.spawn(command, { stderr: 'pipe' }));
-    expect(errors.match(/Left out of the hits/g)).toHaveLength(1);
+    expect(errors).toBe('');
     expect(output.match(/^# .*|^\{.*|\d+ found/gm)).toEqual(
       seedQueries.flatMap(({ title, body, hits }, index) => [
         `# ${index + 1}. ${title}`,
@@ -55,10 +55,10 @@ describe('./dev console', () => {
     expect(code).toBe(0);
   });
 
-  test('prints advice and omitted relations on standard error, and still succeeds', async () => {
+  test('prints advice on standard error, and still succeeds', async () => {
     const search = 'GET _search\n{ "query": { "wildcard": { "name": "Year*" } } }';
     const { code, output, errors } = await runConsole(search, []);
-    expect(errors).toMatch(/^Advice: .*case_insensitive.*\nLeft out of the hits: benefit\. /);
+    expect(errors).toMatch(/^Advice: .*case_insensitive.*\n/);
     expect(output).toMatch(/^GET _search: 200 in \d+ ms, 0 found\n\n$/);
     expect(code).toBe(0);
   });

@@ -117,54 +117,39 @@ test('only covered benefits are suggested', async () => {
   expect(serviceNames.toSorted()).toEqual(covered.map(({ name }) => name).toSorted());
 });
 
-test('benefits are hits only of searches that ask for them', async () => {
-  const named = { match: { name: suffix } };
-  const search = async (query: object) => {
-    const response = await call('POST', '/v1/search', { body: { query } });
-    expect(response.status).toBe(200);
-    const { hits } = (await response.json()) as { hits: { relation: string }[] };
-    return hits.map(({ relation }) => relation);
-  };
-  const code = { term: { code: `visit-${suffix}` } };
-  expect(await search(named)).toEqual([]);
-  expect(await search({ bool: { should: [named, code] } })).toHaveLength(7);
-  expect(await search({ multi_match: { query: `visit-${suffix}`, fields: ['code', 'issuer'] } })).toEqual([
-    'benefit',
-  ]);
-  expect(await search({ bool: { must: named, must_not: code, should: code } })).toEqual([]);
-  for (const type of [{ terms: { objectType: ['benefit'] } }, { wildcard: { objectType: 'ben*' } }])
-    expect(await search({ bool: { must: [named, type] } })).toHaveLength(7);
-  const id = `${objectId}:visit`;
-  for (const byId of [{ ids: { values: [id] } }, { match: { _id: id } }, { terms: { objectId: [id] } }])
-    expect(await search({ bool: { should: [named, byId] } })).toEqual(['benefit']);
-  expect(await search({ prefix: { objectId } })).not.toContain('benefit');
-  expect(await search({ bool: { must: named, filter: { term: { relation: 'benefit' } } } })).toHaveLength(7);
-  expect(await search(code)).toEqual(['benefit']);
-  expect(await search({ bool: { must: named, filter: { range: { coinsurance: { gt: 0 } } } } })).toEqual([
-    'benefit',
-  ]);
-  const cheap = { bool: { filter: [named, { range: { copay: { gte: 30, lte: 30 } } }] } };
-  expect(await search({ has_child: { type: 'benefit', query: cheap } })).toEqual(['plan']);
+async function search(body: object): Promise<string[]> {
+  const response = await call('POST', '/v1/search', { body });
+  expect(response.status).toBe(200);
+  const { hits } = (await response.json()) as { hits: { relation: string }[] };
+  return hits.map(({ relation }) => relation).toSorted();
+}
+
+test.each([{}, { allRelations: true }, { allRelations: false }])(
+  'benefits are hits like any other objects, with the options %j',
+  async (options) => {
+    const children = { has_parent: { parent_type: 'plan', query: { term: { _id: objectId } } } };
+    expect(await search({ query: children, ...options })).toEqual([
+      ...real.benefits.map(() => 'benefit'),
+      'planCostShare',
+    ]);
+    const named = { match_phrase: { name: `acupuncture ${suffix}` } };
+    expect(await search({ query: named, ...options })).toEqual(['benefit']);
+  },
+);
+
+test('an aggregation counts benefits without a condition that names them', async () => {
+  const body = { query: { term: { planId: objectId } }, aggs: { codes: { value_count: { field: 'code' } } } };
+  const response = await call('POST', '/v1/search', { body });
+  expect(await response.json()).toMatchObject({ aggregations: { codes: { value: 5 } } });
 });
 
-test.each([
-  ['does not ask for benefits says that it left them out', {}, { found: 0, omitted: 'benefit' }],
-  [
-    'no benefit can match leaves nothing out',
-    { query: { term: { planType: suffix } } },
-    { found: 0, omitted: null },
-  ],
-  ['has allRelations finds benefits', { allRelations: true }, { found: 1, omitted: null }],
-  [
-    'asks for benefits leaves nothing out',
-    { query: { term: { code: `visit-${suffix}` } } },
-    { found: 1, omitted: null },
-  ],
-])('a search that %s', async (_, options, expected) => {
-  const query = { match_phrase: { name: `acupuncture ${suffix}` } };
-  const response = await call('POST', '/v1/search', { body: { query, ...options } });
-  const { hits } = await response.json();
-  expect({ found: hits.length, omitted: response.headers.get('omitted-relations') }).toEqual(expected);
+test("a benefit's field is refused in a search for plans", async () => {
+  const query = { bool: { filter: [{ term: { relation: 'plan' } }, { term: { code: 'visit' } }] } };
+  const response = await call('POST', '/v1/search', { body: { query } });
+  expect(await response.json()).toMatchObject({
+    status: 422,
+    errors: [{ pointer: '/query/bool/filter/1', detail: expect.stringContaining('write benefits.code') }],
+  });
 });
 
 test('a plan has at most three highlights, even if both its services and its benefits match', async () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { listPossible } from '../../src/handlers/search/possible-relations.ts';
 import { makeRandom } from '../../workshop/chaos/random.ts';
 import { call } from '../support/planbase.ts';
 import { createPlans } from '../support/searchable.ts';
@@ -53,21 +54,39 @@ const { items } = await (await call('GET', '/v1/plans', { headers })).json();
 const objects = plans.flatMap((each, at) => listObjects(each, items[at].revision));
 const ids = objects.map(({ objectId }) => objectId);
 
+const isMisplacedClause = ({ pointer, detail }) =>
+  detail.startsWith('applies only to') && pointer.startsWith('/query') && !pointer.includes('/inner_hits/');
+
+/** Returns a copy of a request in which the clause at a pointer matches nothing. */
+function withoutMatches(request, pointer) {
+  const copy = structuredClone(request);
+  const steps = pointer.split('/').slice(1);
+  const last = steps.pop();
+  steps.reduce((part, step) => part[step], copy)[last] = { ids: { values: [] } };
+  return copy;
+}
+
 /** Returns the status of a search, after checking its answer. */
 async function check({ query = { match_all: {} }, ...options }) {
-  const request = { ...options, query, allRelations: true };
+  const request = { ...options, query };
   const response = await repeatIfLate(() => call('POST', '/v1/search', { headers, body: request }));
   const answer = await response.json();
   const shown = JSON.stringify({ query, ...options });
   expect(response.status, shown).toBeOneOf([200, 400, 422]);
   if (response.status === 400) expect(answer.detail, shown).toContain('Use fewer');
   if (response.status === 422) expect(answer.errors[0].pointer, shown).toStartWith('/');
+  const candidates = findsPlans(request) ? objects.filter(({ relation }) => relation === 'plan') : objects;
+  const find = (clause) => candidates.filter((each) => matches(each, clause));
+  const toIds = (list) => list.map(({ objectId }) => objectId);
+  // A clause is refused as misplaced only if the search finds the same without anything that the clause matches.
+  for (const { pointer } of answer.errors?.filter(isMisplacedClause) ?? [])
+    expect(toIds(find(withoutMatches(request, pointer).query)), shown).toEqual(toIds(find(query)));
   if (!response.ok) return response.status;
 
   const { from = 0, size = 10, sort = ['_score'], aggs } = options;
-  const candidates = findsPlans(request) ? objects.filter(({ relation }) => relation === 'plan') : objects;
-  const found = candidates.filter((each) => matches(each, query));
-  const toIds = (list) => list.map(({ objectId }) => objectId);
+  const found = find(query);
+  const possible = listPossible(query, 'plan');
+  expect(found.filter(({ relation }) => !possible.includes(relation)).length, shown).toBe(0);
   const page = toIds(sortObjects(found, sort).slice(from, from + size));
   expect(answer.reasons, shown).toBeUndefined();
   if (answer.total?.relation === 'eq') expect(answer.total.value, shown).toBe(found.length);

@@ -99,10 +99,12 @@ test('a prefix may have 1,000 bytes, but no more', async () => {
 
 test('a costly pattern is answered, but not with the copies that many inner hits would need', async () => {
   const value = `*a???????${'a'.repeat(29)}cegikmoqsuwy02468ln`;
-  let query = { bool: { should: [{ wildcard: { name: value } }, { wildcard: { planName: value } }] } };
+  let query = { bool: { should: [{ wildcard: { name: value } }, { wildcard: { code: value } }] } };
   expect((await search({ query: { wildcard: { name: '*a???????aaaa' } } })).status).toBe(200);
-  for (const name of 'abcdef')
+  for (const name of 'abc') {
     query = { has_child: { type: 'benefit', query, inner_hits: { name, size: 1 } } };
+    query = { has_parent: { parent_type: 'plan', query, inner_hits: { name: `${name}-plan`, size: 1 } } };
+  }
   const refused = await search({ query });
   expect([refused.status, (await refused.json()).detail]).toEqual([
     400,
@@ -123,7 +125,7 @@ test.each(['/v1/plans?q=', '/v1/suggestions?prefix='])(
 
 test('a late page is answered if there are few hits to skip, however long their names could be', async () => {
   const answer = await search({ from: 9_900, sort: ['name.keyword', 'name.keyword', 'name.keyword'] });
-  expect(await answer.json()).toMatchObject({ hits: [], total: { value: 6 } });
+  expect(await answer.json()).toMatchObject({ hits: [], total: { value: 7 } });
 });
 
 test('a search that could exceed the budget runs alone, unless the buckets that it really fills exceed it', async () => {

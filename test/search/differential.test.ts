@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
+import { Compilation } from '../../src/handlers/search/compilation.ts';
+import { compileSearch } from '../../src/handlers/search/request.ts';
 import { makeRandom, type Random } from '../../workshop/chaos/random.ts';
 import { readDefinition, send } from '../support/indices.ts';
 import { alias } from '../support/names.ts';
@@ -105,7 +107,7 @@ function summarize({ total, hits, aggregations }: SearchResult): object {
 
 function randomRequest(random: Random): SearchRequest {
   const sort = randomSort(random);
-  return {
+  const request = {
     query: randomQuery(random, world.vocabulary),
     size: 100,
     ...(random.chance(0.2) && { from: random.integer(0, 20) }),
@@ -113,6 +115,14 @@ function randomRequest(random: Random): SearchRequest {
     ...(random.chance(0.5) && { aggs: randomAggregations(random, world.vocabulary) }),
     track_total_hits: true,
   };
+  return hasMisplacedPart(request) ? randomRequest(random) : request;
+}
+
+/** The API refuses such a search. `contract-searches.test.ts` checks that it does so rightly. */
+function hasMisplacedPart(request): boolean {
+  const compilation = new Compilation({ all: true });
+  compileSearch(compilation, request, 1_000, true);
+  return compilation.advice.some(({ isMisplaced }) => isMisplaced);
 }
 
 /** By default, the searches are always the same. Complete runs generate more of them, from the seed of the run. */

@@ -99,6 +99,10 @@ function isSimilar(found, wanted, { fuzziness, prefix_length: fixed = 0, transpo
   return found.startsWith(start) && isWithinEdits(...rests, edits, transpositions);
 }
 
+const isLabel = (field, value) =>
+  typeof value === 'string' && !/^(_id|_org|objectId|planId|relation|.*\.keyword)$/.test(field);
+const toLower = (text) => String(text).replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase());
+
 /** Each gets the values that the object has in the field. */
 const leaves = {
   term: (values, wanted, _, field) => values.includes(normalize(field, wanted)),
@@ -120,7 +124,9 @@ const leaves = {
   },
   match(values, wanted, options, field) {
     const words = isText(field) ? toWords(wanted) : [normalize(field, wanted)];
-    const found = words.filter((word) => values.some((value) => isSimilar(value, word, options)));
+    const isSame = (value, word) =>
+      isSimilar(value, word, options) || (isLabel(field, value) && toLower(value) === toLower(word));
+    const found = words.filter((word) => values.some((value) => isSame(value, word)));
     return found.length > 0 && (options.operator !== 'and' || found.length === words.length);
   },
   match_phrase(values, wanted, { slop = 0 }, field) {

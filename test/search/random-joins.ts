@@ -124,7 +124,6 @@ export function makeSearch(random: Random, planIds: readonly string[]): object {
   const makeFilter = () => ({ filter: makeClause([tree], 2, false) });
   return {
     query: chance(0.1) ? makeChildrenOfIds() : makeClause([tree], 4, true),
-    allRelations: chance(0.5),
     ...(chance(0.2) && { highlight }),
     ...(chance(0.2) && { sort: [{ planYear: 'desc' }, '_score'] }),
     ...(chance(0.3) && {

@@ -102,13 +102,12 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
   ['/aggs/a/range/ranges/0', { aggs: { a: ranges({ key: 'all' }) } }],
   ['/aggs/a/range/ranges/0/to', { aggs: { a: ranges({ from: 2, to: 1 }) } }],
   ['/aggs/a/histogram/hard_bounds/max', { aggs: { a: histogram(1, -1) } }],
-  // Hits without benefits, which alone have this field.
-  ['/aggs/a/terms', { aggs: { a: { terms: { field: 'code' } } } }],
+  // Only benefits have this field.
+  ['/aggs/a', { query: { term: { relation: 'plan' } }, aggs: { a: { terms: { field: 'code' } } } }],
   ['/aggs/a/terms/missing', { aggs: { a: { terms: { field: 'planYear', missing: 'none' } } } }],
   ['/query/term/attributes.a*', { query: { term: { 'attributes.a*': 'x' } } }],
   ['/aggs/a/terms/field', { aggs: { a: { terms: { field: 'attributes..*' } } } }],
   ['/aggs/a/terms/missing', { aggs: { a: { terms: { field: 'attributes.a', missing: 'none' } } } }],
-  ['/aggs/a/avg', { aggs: { a: { avg: { field: 'coinsurance' } } } }],
   ['/aggs/a/aggs', { aggs: { a: { max: { field: 'copay' }, aggs: stats(1) } } }],
   ['/query/match/_id', { query: { match: { _id: { query: 'a', fuzziness: 1 } } } }],
   [

@@ -28,7 +28,7 @@ const client = openSearch([elasticsearch], 30_000);
 afterAll(() => client.close());
 
 async function search(query: object, more = {}) {
-  const answer = await call('POST', '/v1/search', { body: { query, allRelations: true, ...more }, headers });
+  const answer = await call('POST', '/v1/search', { body: { query, ...more }, headers });
   expect(answer.status).toBe(200);
   return answer.json();
 }

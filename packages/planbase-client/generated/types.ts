@@ -1450,7 +1450,7 @@ export interface components {
             planYear?: number;
             /** @description The plan's effective date. */
             validFrom?: components["schemas"]["Day"];
-            /** @description The last day the plan is in effect; absent if it has no end date. */
+            /** @description The last day the plan is in effect; absent if it has no end date. It must not be before `validFrom`. */
             validTo?: components["schemas"]["Day"];
             state?: components["schemas"]["State"];
             /**
@@ -1522,7 +1522,7 @@ export interface components {
             };
             /** @description The first day these rates apply; absent if they apply for as long as the plan does. */
             validFrom?: components["schemas"]["Day"];
-            /** @description The last day these rates apply. */
+            /** @description The last day these rates apply. It must not be before `validFrom`. */
             validTo?: components["schemas"]["Day"];
             /** @description The monthly rate for one person. */
             prices?: components["schemas"]["AgePrices"];
@@ -1625,7 +1625,7 @@ export interface components {
             otherTiers?: components["schemas"]["PlanTier"][];
         };
         /**
-         * @description The two-letter postal code of a US state or territory.
+         * @description The two-letter postal code of a US state or territory. A write cannot give a plan any other code.
          * @example TX
          */
         State: string;
@@ -4083,7 +4083,7 @@ export interface components {
              * @example eyJvcGFxdWUiOnRydWV9
              */
             cursor?: string;
-            /** @description Whether objects of every relation can be hits and count in aggregations, including relations that later versions add. Defaults to false: benefits are then hits only if the query asks for them by relation, by ID, or by a field that only they have. */
+            /** @description Has no effect, because every search covers the objects of all relations. */
             allRelations?: boolean;
             /** @description Whether to end a paged search before its last page, so that it no longer counts toward the limit on open cursors. Send it with the same request and its `cursor`. The response has no hits. Defaults to false. */
             closeCursor?: boolean;
@@ -4119,7 +4119,7 @@ export interface components {
          * @example 2
          */
         Boost: number;
-        /** @description Matches a text field by its words, or any other field by its value. */
+        /** @description Matches a text field by its words, or any other field by its value. It ignores the case of A to Z, except in IDs and with `.keyword`. */
         MatchClause: {
             _id?: components["schemas"]["MatchWhole"];
             planId?: components["schemas"]["MatchWhole"];
@@ -6546,7 +6546,7 @@ export interface components {
          */
         HistoryTo: string;
         /**
-         * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+         * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body.
          * @example wait=5
          */
         Prefer: string;
@@ -6806,7 +6806,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -7098,8 +7098,6 @@ export interface operations {
             /** @description The matching documents. */
             200: {
                 headers: {
-                    /** @description The relations that the search left out because it did not ask for them, separated by commas, such as `benefit`. Their objects are hits only if the query names their IDs. Send `allRelations: true` to include them. Absent if no relation was left out. */
-                    "Omitted-Relations"?: string;
                     /** @description Why a part of the search can have no effect, and what to write instead. Up to three texts, each in quotation marks, separated by commas (a list of strings as in RFC 9651). Absent for a sound search. */
                     "Search-Advice"?: string;
                     [name: string]: unknown;
@@ -8356,7 +8354,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -8502,7 +8500,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -8573,7 +8571,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -8806,7 +8804,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -9001,7 +8999,7 @@ export interface operations {
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -9970,8 +9968,8 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write. With `read-ahead`, it reads the whole body, or its first 1,000 lines or 2 MiB, before it writes or responds. A request within those limits then cannot stall behind nginx, which may stop sending once a response has begun. With `count-removed-custom`, the result of a line that removes custom fields has `removedCustom`.
-                 * @example handling=strict
+                 * @description Preferences (RFC 7240). With `read-ahead`, the import reads the whole body, or its first 1,000 lines or 2 MiB, before it writes or responds. A request within those limits then cannot stall behind nginx, which may stop sending once a response has begun. With `count-removed-custom`, the result of a line that removes custom fields has `removedCustom`.
+                 * @example read-ahead
                  */
                 Prefer?: string;
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */

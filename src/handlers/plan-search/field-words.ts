@@ -1,9 +1,8 @@
 /** Builds the clauses that search one field for what a person has typed. */
 
-import { tree } from '../../es/generated/tree.ts';
 import { fold } from '../../es/lists/clauses.ts';
-import { ignoresCase } from '../../es/lists/labels.ts';
 import type { Json, JsonObject } from '../../lib/json/value.ts';
+import { hasCase, isLabel } from '../search/letter-case.ts';
 import { isLongText } from '../search/long-phrases.ts';
 import { resolvePath } from '../search/resolve-path.ts';
 import { toValue } from '../search/spellings.ts';
@@ -41,21 +40,14 @@ export interface Words {
 
 export type SearchField = (words: Words, field: SearchedField) => JsonObject;
 
-/**
- * The fields that hold IDs, which full-text clauses compare exactly, because IDs that differ in case name different
- * things.
- */
-const identifiers = ['_id', '_org', tree.id];
-
 /** Chooses the comparison that people expect from Elasticsearch's default mapping, where only `.keyword` is exact. */
 export function toSearchedField(field: Field, boost: number): SearchedField {
   const { name, written } = field;
   if (written === 'issuer')
     return { ...field, name: 'issuer.text', type: 'text', boost, comparedAs: 'words' };
-  const { type, field: indexed } = resolvePath(name);
-  if (type === 'text') return { ...field, boost, comparedAs: 'words' };
-  const isLabel = type === 'keyword' && !written.endsWith('.keyword') && !identifiers.includes(indexed);
-  return { ...toComparedField(field), boost, comparedAs: isLabel ? 'label' : 'exact' };
+  if (resolvePath(name).type === 'text') return { ...field, boost, comparedAs: 'words' };
+  const comparedAs = isLabel(name) && !written.endsWith('.keyword') ? 'label' : 'exact';
+  return { ...toComparedField(field), boost, comparedAs };
 }
 
 export const hasWord = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
@@ -86,7 +78,9 @@ export const matchWords: SearchField = (words, field) => {
   const query = toOperand(words, field);
   if (typeof query !== 'string') return toLeaf('match', words, field, { query });
   if (field.comparedAs === 'words') return toLeaf('match', words, field, { query, operator, ...typos });
-  if (field.comparedAs === 'exact') return toLeaf('match', words, field, { query, ...typos });
+  // A label with `.keyword` becomes a `term`, because the compiler's advice takes a `match` on a label to ignore case.
+  if (field.comparedAs === 'exact' && (typos || !isLabel(field.name)))
+    return toLeaf('match', words, field, { query, ...typos });
   const whole = toLeaf('term', words, field, toWholeValue(query, field));
   // Keep the case-insensitive `term`, too, because a fuzzy clause counts each difference in case as a typo.
   return typos ? bestOf([whole, toLeaf('match', words, field, { query, ...typos })]) : whole;
@@ -171,7 +165,7 @@ const toOperand = ({ query }: Words, { type }: Field): Json =>
   type === 'text' || type === 'keyword' ? String(query) : toValue(query, type);
 
 function toWholeValue(text: string, { comparedAs }: SearchedField): JsonObject {
-  const isFolded = comparedAs === 'label' && /[a-z]/i.test(text) && ignoresCase(text);
+  const isFolded = comparedAs === 'label' && hasCase(text);
   return { value: text, ...(isFolded && { case_insensitive: true }) };
 }
 

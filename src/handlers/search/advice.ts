@@ -25,16 +25,14 @@ interface Scope {
   readonly relations: Relations;
   /** The relation at which paths start. */
   readonly start: string;
-  /** The relations that match the query, but are left out of the hits because the search does not ask for them. */
-  readonly omitted?: Relations;
 }
 
 const maxTexts = 3;
 
 /** @param hits the relations that can be hits, whatever the query is */
-export function listAdvice(request: SearchInput, hits: Relations, omitted: Relations): Advice[] {
+export function listAdvice(request: SearchInput, hits: Relations): Advice[] {
   const { query = { match_all: {} }, post_filter, sort = [], aggs = {} } = request;
-  const scope = { relations: hits, start: tree.relation, omitted };
+  const scope = { relations: hits, start: tree.relation };
   const found = narrow(scope, listPossible(query, scope.start));
   return [
     ...checkClause({ clause: query, at: '/query' }, scope),
@@ -118,7 +116,11 @@ function checkBool(bool: Schemas['BoolClause'], at: string, outer: Scope): Advic
   );
   // Excluding a relation that is not there does no harm.
   const conditions = excluded.filter(({ clause }) => !findSelected(clause)?.length);
-  return [...advice, ...[...required, ...choices, ...conditions].flatMap((part) => checkClause(part, scope))];
+  // A second `objectType` is a contradiction, and so does not count as misplaced, too.
+  const parts = [...required, ...choices, ...conditions].filter(
+    (part) => part !== contradiction || findSelected(part.clause) === undefined,
+  );
+  return [...advice, ...parts.flatMap((part) => checkClause(part, scope))];
 }
 
 function checkJoin(clause: Clause, at: string, { start }: Scope): Advice[] {
@@ -171,8 +173,6 @@ function checkSortAndSource(
 
 /** Returns advice on how to get a field that the hits lack. `holders` are the relations that have the field. */
 function findWayToShow(scope: Scope, holders: Relations): string {
-  const omitted = intersect(holders, scope.omitted ?? []);
-  if (omitted.length > 0) return `to find ${describe(omitted)}, too, set allRelations`;
   const paths = listInside(scope, holders).map((relation) => toPath(relation));
   const isAbove = holders.some((holder) => scope.relations.some((relation) => isWithin(relation, holder)));
   if (paths.length === 0 && !isAbove) return `leave it out, or search for ${describe(holders)}`;

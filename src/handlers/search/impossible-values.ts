@@ -1,5 +1,6 @@
 /** Finds the clauses that ask for a value which no plan can have. The messages never repeat a value of the request. */
 
+import { toKey } from '../../es/lists/labels.ts';
 import { findRoute } from '../../es/paths.ts';
 import type { Schema } from '../../es/plan-schema.ts';
 import { readInstantBound, readNumber } from '../../es/text-values.ts';
@@ -8,6 +9,7 @@ import type { Schemas } from './compilation.ts';
 import { toIso } from './days.ts';
 import { listFields } from './fields.ts';
 import type { Clause } from './kinds.ts';
+import { isMatchInAnyCase } from './letter-case.ts';
 import { resolvePath } from './resolve-path.ts';
 
 type Bounds = Readonly<Partial<Record<'gt' | 'gte' | 'lt' | 'lte', number | string>>>;
@@ -28,7 +30,8 @@ export function describeImpossibleValue(clause: Clause): string | undefined {
   const values = listValues(clause);
   // A search may spell a date differently than a plan must.
   if (type === 'date' || values.length === 0 || schemas.length === 0) return undefined;
-  const isPossible = schemas.some((schema) => values.some((value) => allows(schema, value)));
+  const inAnyCase = isMatchInAnyCase(clause);
+  const isPossible = schemas.some((schema) => values.some((value) => allows(schema, value, inAnyCase)));
   return isPossible ? undefined : describeRule(name, schemas);
 }
 
@@ -38,9 +41,14 @@ export function describeImpossibleValue(clause: Clause): string | undefined {
  */
 export function findContradiction(required: readonly Part[], start: string): Part | undefined {
   const valuesByField = new Map<string, unknown[]>();
+  const fieldsInAnyCase = required.flatMap(({ clause }) =>
+    isMatchInAnyCase(clause) ? listFields(clause) : [],
+  );
   return required.find(({ clause }) => {
     const [name = ''] = listFields(clause);
-    const values = listValues(clause).map(String);
+    const values = listValues(clause).map((value) =>
+      fieldsInAnyCase.includes(name) ? toKey(String(value)) : String(value),
+    );
     if (values.length === 0 || !hasOneExactValue(name, start)) return false;
     const left = values.filter((value) => valuesByField.get(name)?.includes(value) ?? true);
     valuesByField.set(name, left);
@@ -97,15 +105,21 @@ function describeRange(name: string, bounds: Bounds, schemas: readonly Schema[])
   return schemas.length > 0 && schemas.every(isOutside) ? describeRule(name, schemas) : undefined;
 }
 
-function allows(schema: Schema, value: unknown): boolean {
+function allows(schema: Schema, value: unknown, inAnyCase: boolean): boolean {
   const { minimum = -Infinity, maximum = Infinity, pattern } = schema;
   const listed = listAllowed(schema);
-  if (listed.length > 0) return listed.includes(value);
+  if (listed.length > 0) return inAnyCase ? listed.some(isSpellingOf(String(value))) : listed.includes(value);
   if (typeof value === 'number') return value >= minimum && value <= maximum;
-  return pattern === undefined || new RegExp(pattern, 'u').test(String(value));
+  return pattern === undefined || new RegExp(pattern, inAnyCase ? 'iu' : 'u').test(String(value));
 }
 
 const listAllowed = (schema: Schema) => schema.enum ?? (schema.const === undefined ? [] : [schema.const]);
+
+const isSpellingOf = (text: string) => (value: unknown) => toKey(String(value)) === toKey(text);
+
+/** Returns those of the values that the contract lists for a field which equal a text, ignoring case. */
+export const listSpellings = (name: string, text: string): unknown[] =>
+  resolvePath(name).schemas.flatMap(listAllowed).filter(isSpellingOf(text));
 
 const describeRule = (name: string, schemas: readonly Schema[]) =>
   `matches nothing, because in a plan, ${name} ${toRule(schemas)}`;

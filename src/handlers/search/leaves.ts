@@ -1,7 +1,8 @@
 import type { Query } from '../../es/client.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
 import { toIso } from './days.ts';
-import { readType, toIndexed } from './fields.ts';
+import { readType, toIndexed, toRelation } from './fields.ts';
+import { matchesAnyCase } from './letter-case.ts';
 import { readCase, toFuzzy, toFuzzyMatch, toWildcard } from './patterns.ts';
 
 /*
@@ -29,8 +30,10 @@ export function compileMatch(compilation: Compilation, clause: Schemas['MatchCla
   const query = String(text);
   const place = member(at, field);
   if (readType(field) !== 'text') {
-    if (fuzziness === undefined) return toTerm(compilation, field, text, options, place);
-    return toFuzzy(compilation, field, { ...options, value: query }, place);
+    const inAnyCase = listInAnyCase(compilation, field, text, options, place);
+    if (fuzziness === undefined) return inAnyCase[0] ?? toTerm(compilation, field, text, options, place);
+    // A fuzzy clause counts each difference in case as a typo, so the whole value is compared, too.
+    return bestOf([toFuzzy(compilation, field, { ...options, value: query }, place), ...inAnyCase]);
   }
   compilation.use('characters', place, query.length);
   if (fuzziness !== undefined)
@@ -57,12 +60,40 @@ export function compileMultiMatch(
   at: string,
 ): Query {
   const { query, fields, type = 'best_fields', operator = 'or', fuzziness } = clause;
-  compilation.use('characters', member(at, 'query'), query.length * fields.length);
+  const place = member(at, 'query');
+  const boost = readBoost(clause);
+  const labels = [...new Set(fields)].filter((field) => matchesAnyCase(field, query));
+  const others = fields.filter((field) => !labels.includes(field));
+  compilation.use('characters', place, query.length * others.length);
+  const inLabels = labels.map((field) =>
+    toTerm(compilation, field, query, { ...boost, case_insensitive: true }, place),
+  );
   if (fuzziness !== undefined)
-    return toFuzzyMatch(compilation, { ...clause, fuzziness }, member(at, 'query'));
+    return bestOf([toFuzzyMatch(compilation, { ...clause, fuzziness }, place), ...inLabels]);
   // Elasticsearch rejects an operator for phrases, whose words must all match anyway.
   const words = type === 'phrase' ? {} : { operator };
-  return { multi_match: { query, fields: [...new Set(fields)], type, ...words, ...readBoost(clause) } };
+  const inOthers = { multi_match: { query, fields: [...new Set(others)], type, ...words, ...boost } };
+  const queries = others.length === 0 ? inLabels : [inOthers, ...inLabels];
+  return type === 'most_fields' && queries.length > 1 ? { bool: { should: queries } } : bestOf(queries);
+}
+
+/** Returns the clause that compares a label with the text of a `match`, ignoring case; none for any other field. */
+function listInAnyCase(
+  compilation: Compilation,
+  field: string,
+  text: Value,
+  options: Options,
+  at: string,
+): Query[] {
+  // The translation for `/v1/elastic` has already added this clause, unless the client wrote `.keyword`.
+  if (compilation.isPlanSearch || !matchesAnyCase(field, text)) return [];
+  return [toTerm(compilation, field, text, { ...options, case_insensitive: true }, at)];
+}
+
+/** Matches any of the queries, with the best of their scores. */
+function bestOf(queries: Query[]): Query {
+  const [first, ...others] = queries;
+  return first !== undefined && others.length === 0 ? first : { dis_max: { queries } };
 }
 
 export function compileTerm(compilation: Compilation, clause: Schemas['TermClause'], at: string): Query {
@@ -154,12 +185,9 @@ export function compileIds(
   return { ids: { values: [...values], ...readBoost({ boost }) } };
 }
 
-export function compileParentId(
-  compilation: Compilation,
-  { type, id, boost }: Schemas['ParentIdClause'],
-): Query {
+export function compileParentId({ type, id, boost }: Schemas['ParentIdClause']): Query {
   return {
-    parent_id: { type: compilation.relation(type), id, ignore_unmapped: true, ...readBoost({ boost }) },
+    parent_id: { type: toRelation(type), id, ignore_unmapped: true, ...readBoost({ boost }) },
   };
 }
 
@@ -183,10 +211,7 @@ function toTerm(compilation: Compilation, field: string, given: Value, options: 
 
 /** Checks an exact value, and returns it as the index has it. */
 function toIndexedValue(compilation: Compilation, field: string, given: Value, at: string): Value {
-  if (field === 'relation') return compilation.relation(String(given));
-  // Some kinds of objects, such as `benefit`, are hits only if the search asks for them (`later-relations.ts`).
-  // Searching for their `objectType` counts as asking.
-  if (field === 'objectType') compilation.ask([String(given)]);
+  if (field === 'relation') return toRelation(String(given));
   const { prefix } = toIndexed(field);
   return prefix === '' ? toComparable(compilation, field, given, at) : prefix + given;
 }

@@ -12,7 +12,9 @@ import {
   toRelation,
   toRelationWithin,
 } from './fields.ts';
+import { listSpellings } from './impossible-values.ts';
 import { type Clause, type LeafKind, readClause } from './kinds.ts';
+import { isMatchInAnyCase } from './letter-case.ts';
 import { findPath } from './resolve-path.ts';
 
 export type Relations = readonly string[];
@@ -50,7 +52,9 @@ export function findSelected(clause: Clause): Relations | undefined {
   const values = listValues(clause);
   if (values.length === 0) return undefined;
   if (field === 'relation') return values.map((name) => toRelation(String(name)));
-  return field === 'objectType' ? values.flatMap(listRelationsOfType) : undefined;
+  if (field !== 'objectType') return undefined;
+  const types = isMatchInAnyCase(clause) ? listSpellings(field, String(values[0])) : values;
+  return types.flatMap(listRelationsOfType);
 }
 
 /** Returns the relations whose objects have a field. A path belongs to the objects at which it starts. */

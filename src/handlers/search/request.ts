@@ -37,7 +37,6 @@ export function compileSearch(
 ): DocumentSearch {
   const { query = { match_all: {} }, post_filter, from = 0, sort, aggs, highlight, paged, cursor } = request;
   const size = readSize(request);
-  if (request.allRelations === true) compilation.ask(allRelations);
   const compiled = compileQuery(compilation, query, { at: '/query', depth: 1, noInnerHits: undefined });
   const postFilter =
     post_filter &&
@@ -77,33 +76,25 @@ export function compileSearch(
 
 /** Whether every hit is sure to be a plan, of which the search needs only the fields that `sendForPlanHits` returns. */
 function needsOnlyPlanHits(
-  { hitRelations }: Compilation,
+  compilation: Compilation,
   { query = { match_all: {} }, _source }: Schemas['SearchRequest'],
 ): boolean {
   const hasLongTexts = listNamedSource(_source).some((field) => longTexts.includes(field));
   if (hasLongTexts) return false;
-  const relations = intersect(hitRelations, listPossible(query, tree.relation));
+  const relations = intersect(listHitRelations(compilation), listPossible(query, tree.relation));
   return relations.every((relation) => relation === tree.relation);
 }
 
+/** Returns the relations that can be hits, whatever the query is. */
+const listHitRelations = ({ findsPlans }: Compilation) => (findsPlans ? [tree.relation] : allRelations);
+
 /**
- * Collects warnings (advice) about probable mistakes. A part of a search is misplaced if it does not apply to the
- * objects in its position, such as a benefit's field on plans. That is normally only a warning, because earlier
- * releases accepted it. It is an error if the search uses a path such as `benefits.copay` outside of any join, or comes
- * from `/v1/elastic`.
+ * Collects warnings (advice) about probable mistakes, and adds a fault for each misplaced part. A part is misplaced if
+ * it does not apply to the objects in its position, such as a benefit's field on plans.
  */
 function advise(compilation: Compilation, request: SearchInput): void {
-  const { query = { match_all: {} } } = request;
-  const { hitRelations } = compilation;
-  // The response names the kinds of objects (relations) that were left out of the hits. Name a relation only if its
-  // objects could match the query.
-  if (compilation.omitted.length > 0)
-    compilation.omitted = intersect(compilation.omitted, listPossible(query, tree.relation));
-  compilation.advice = [
-    ...listAdvice(request, hitRelations, compilation.omitted),
-    ...adviseOnChildren(request, hitRelations),
-  ];
-  if (!compilation.findsPlans) return;
+  const hits = listHitRelations(compilation);
+  compilation.advice = [...listAdvice(request, hits), ...adviseOnChildren(request, hits)];
   for (const { pointer, detail, isMisplaced } of compilation.advice)
     if (isMisplaced) compilation.fault(pointer, detail);
 }

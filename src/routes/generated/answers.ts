@@ -434,7 +434,6 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: 'application/json',
       headers: [
-        { name: 'omitted-relations', required: false, check: checks.checkNextLink },
         { name: 'search-advice', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/json': checks.checkSearchResult },

@@ -4,7 +4,7 @@ import type { Principal } from '../../auth/principal.ts';
 import type { operations } from './types.ts';
 
 /** All response headers of the contract. */
-type HeaderName = 'accept' | 'accept-encoding' | 'accept-patch' | 'accept-post' | 'age' | 'cache-control' | 'cache-status' | 'change-token' | 'content-encoding' | 'etag' | 'idempotency-replayed' | 'indexing-state' | 'link' | 'location' | 'omitted-relations' | 'preference-applied' | 'ratelimit' | 'ratelimit-policy' | 'retry-after' | 'search-advice' | 'vary' | 'warning' | 'www-authenticate' | 'x-elastic-product';
+type HeaderName = 'accept' | 'accept-encoding' | 'accept-patch' | 'accept-post' | 'age' | 'cache-control' | 'cache-status' | 'change-token' | 'content-encoding' | 'etag' | 'idempotency-replayed' | 'indexing-state' | 'link' | 'location' | 'preference-applied' | 'ratelimit' | 'ratelimit-policy' | 'retry-after' | 'search-advice' | 'vary' | 'warning' | 'www-authenticate' | 'x-elastic-product';
 
 /**
  * Exactly these headers: TypeScript does not check most returned values for surplus properties. Headers that are not in
@@ -880,7 +880,7 @@ export interface Answers {
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['findPlaces']['responses'][503]['headers']['Retry-After'] }>>;
   searchPlans: 
-    | { readonly status: 200; readonly headers?: Only<{ readonly 'omitted-relations'?: NonNullable<operations['searchPlans']['responses'][200]['headers']['Omitted-Relations']>; readonly 'search-advice'?: NonNullable<operations['searchPlans']['responses'][200]['headers']['Search-Advice']> }>; readonly body: Body<operations['searchPlans']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'search-advice'?: NonNullable<operations['searchPlans']['responses'][200]['headers']['Search-Advice']> }>; readonly body: Body<operations['searchPlans']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter' | 'foreign-cursor', Only<NoHeaders>>
     | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['searchPlans']['responses'][401]['headers']['WWW-Authenticate'] }>>
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['searchPlans']['responses'][403]['headers']['WWW-Authenticate']> }>>

@@ -34,7 +34,6 @@ export const responseHeaders: readonly string[] = [
   'indexing-state',
   'link',
   'location',
-  'omitted-relations',
   'preference-applied',
   'ratelimit',
   'ratelimit-policy',

@@ -47,7 +47,7 @@ export const reads: ((client: Client, random: Random, id: string) => Promise<unk
       await client.getPages(`/v1/plans?${filter}&sort=${sort}&limit=3`);
   },
   async (client, random) => {
-    const search = { size: 30, sort: randomSort(random), paged: true };
+    const search = { size: 30, sort: randomSort(random), paged: true, allRelations: true };
     let cursor: string | undefined;
     do cursor = (await client.send('POST', '/v1/search', { ...search, cursor })).body.cursor;
     while (cursor !== undefined);
@@ -77,6 +77,7 @@ export const reads: ((client: Client, random: Random, id: string) => Promise<unk
 ];
 
 export const makeSearch = (random: Random) => ({
+  allRelations: true,
   query: randomQuery(random, vocabulary),
   sort: randomSort(random),
   ...(random.chance(0.5) && { aggs: randomAggregations(random, vocabulary) }),
@@ -115,6 +116,12 @@ export const delicateSearches = [
   { query: withBenefits({ score_mode: 'sum', inner_hits: {} }) },
   { query: { term: { planType: 'HMO' } } },
   { query: { bool: { must_not: [{ term: { state: 'TX' } }] } } },
+];
+
+/** Searches without any option that could widen them. */
+export const defaultSearches = [
+  { size: 0, query: { has_parent: { parent_type: 'plan', query: { match_all: {} } } } },
+  { size: 0, query: { match: { metalLevel: 'gold' } } },
 ];
 
 /** Lists a plan of which one service and three benefits match. That is more than a listed plan has highlights. */

@@ -4,7 +4,6 @@ import type { Plan } from '../../../src/plan/types.ts';
 import { baseUrl, client, take, toReason } from '../../api.ts';
 import { isInvalid } from '../../problem.ts';
 import { readMe } from '../../session.ts';
-import { withAllRelations } from './all-relations.ts';
 import { type Contract, type Examples, readExamples } from './examples.ts';
 import type { SearchResult } from './hits.ts';
 import { listNamedFields } from './named-fields.ts';
@@ -18,7 +17,7 @@ async function search(
 ): Promise<SearchResult> {
   const request = client.POST('/v1/search', {
     body: {},
-    bodySerializer: () => withAllRelations(text),
+    bodySerializer: () => text,
     signal,
   });
   const result = await take(request);
@@ -38,7 +37,7 @@ export async function runSearch(text: string, signal: AbortSignal) {
       isReferred: false,
     };
   } catch (refusal) {
-    if (!(await isReferred(refusal, text, signal))) throw refusal;
+    if (!namesPlanSearch(refusal)) throw refusal;
     const answer = await searchPlans(text, signal).catch((error) => {
       throw new Error(`${toReason(refusal)}. It failed there, too: ${toReason(error)}`);
     });
@@ -55,14 +54,6 @@ async function searchPlans(body: string, signal: AbortSignal) {
 
 const namesPlanSearch = (error: unknown): boolean =>
   isInvalid(error) && error.problem.errors?.some(({ detail }) => detail.includes(planSearchPath)) === true;
-
-async function isReferred(refusal: unknown, text: string, signal: AbortSignal): Promise<boolean> {
-  if (!isInvalid(refusal)) return false;
-  if (namesPlanSearch(refusal)) return true;
-  // Other referrals are only for a body that the search for plans takes as it is, and so without `allRelations`.
-  const asTyped = client.POST('/v1/search', { body: {}, bodySerializer: () => text, signal });
-  return take(asTyped).then(() => false, namesPlanSearch);
-}
 
 /** Returns undefined if the user has no such plan. */
 export async function readPlan(objectId: string, signal: AbortSignal) {

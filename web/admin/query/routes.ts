@@ -2,7 +2,6 @@
  * Query has two searches. Each is kept as one text, which is also in the page's address: a search for objects is only its
  * body, and a search for plans has its request line above that.
  */
-import { withAllRelations } from './all-relations.ts';
 
 export const planSearchPath = '/v1/elastic/plans/_search';
 
@@ -13,5 +12,5 @@ export const toPlanSearch = (body: string): string => requestLine + body;
 /** Returns what is sent for a search. */
 export function toRequest(search: string): { readonly path: string; readonly body: string } {
   if (search.startsWith(requestLine)) return { path: planSearchPath, body: search.slice(requestLine.length) };
-  return { path: '/v1/search', body: withAllRelations(search) };
+  return { path: '/v1/search', body: search };
 }
