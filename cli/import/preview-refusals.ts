@@ -3,7 +3,7 @@ import type { Step } from '../../insurance/plan-files/steps.ts';
 import { heldReason } from '../../insurance/plan-files/whole-plan.ts';
 import { explain } from './failures.ts';
 import { toText } from './plan-text.ts';
-import { readPlanLine } from './read-plan-line.ts';
+import { explainMistakes, readPlanLine } from './read-plan-line.ts';
 import type { TableWriter } from './table-writer.ts';
 
 /** Passes the steps of a dry run on, without the writes that the API would refuse. */
@@ -22,7 +22,7 @@ async function tryOut(decision: Decision, writer: TableWriter): Promise<Decision
   // `/v1/imports` has no dry run, so a plan that would not go into a transaction is validated locally.
   const problem = answer
     ? answer.problem && explain(answer.problem)
-    : readPlanLine(Buffer.from(toText(plan)), true).problem;
+    : (readPlanLine(Buffer.from(toText(plan))).problem ?? explainMistakes(plan, decision.former));
   if (problem === undefined) return decision;
   const text = problem.replace(/\.$/, '');
   return { ...others, kind: text === heldReason ? 'kept' : 'invalid', notes: [{ text }] };

@@ -60,9 +60,7 @@ export async function addFiles(
   const intake: Intake = {
     bar,
     async addLine(line, converted) {
-      const refusal = addLine(edition, line.bytes, files !== undefined, hashes, (plan) =>
-        checks.add(converted ?? plan),
-      );
+      const refusal = addLine(edition, line.bytes, hashes, (plan) => checks.add(converted ?? plan));
       if (refusal !== undefined) {
         failed++;
         failures.add(line.number, line, refusal);
@@ -190,11 +188,10 @@ async function readJson(path: string | undefined, options: FileOptions, intake: 
 function addLine(
   edition: Edition,
   bytes: Uint8Array | undefined,
-  isStrict: boolean,
   hashes: Map<string, number | bigint>,
   onAdded: (plan: Plan) => void,
 ): Answer | undefined {
-  const read = acceptLine(bytes, isStrict);
+  const read = acceptLine(bytes);
   if ('refused' in read) return { status: read.refused.status, problem: read.refused.body };
   const { plan: objectId, org, body } = read.document;
   const refuse = (status: number, detail: string) => ({ status, problem: { detail } });

@@ -9,6 +9,7 @@ import { commit } from '../store/commit.ts';
 import { readPlan } from '../store/reads.ts';
 import type { StoredPlan } from '../store/stored-plan.ts';
 import { type Context, toCaller } from './context.ts';
+import { omitKnownMistakes } from './new-mistakes.ts';
 import { isLongerThan, type PlanDocument, toDocument, treeFaults, withoutMove } from './plan-document.ts';
 import { hasBody, parsePreferences, waitUntilSearchable } from './preferences.ts';
 import { foreignOrg, notFound, objectOwned, orgChanged, preconditionFailed } from './problems.ts';
@@ -33,10 +34,7 @@ interface Change<Name extends Operation> {
   /**
    * Returns the new plan, prepared for the commit, or why it is refused. `current` is undefined if there is no plan.
    */
-  readonly apply: (
-    current: StoredPlan | undefined,
-    strict: boolean,
-  ) => PlanDocument | { readonly refused: Refused<Name> };
+  readonly apply: (current: StoredPlan | undefined) => PlanDocument | { readonly refused: Refused<Name> };
 }
 
 /**
@@ -58,7 +56,7 @@ export async function changePlan<Name extends Operation>(
   using reservation = context.bodies.open(ownerOf(principal));
   for (;;) {
     const current = await readPlan(context.store, caller, plan);
-    const result = apply(current, preferences.strict);
+    const result = apply(current);
     const document = 'refused' in result ? undefined : result;
     reservation.release();
     holdPlans(reservation, heldBytes + (current?.body.length ?? 0) + (document?.body.length ?? 0));
@@ -141,14 +139,14 @@ export const tooContended = (): Failure =>
  * Prepares a changed plan for the commit, or returns why it is invalid.
  *
  * @param before the plan that was changed
- * @param strict whether to refuse what is probably a mistake, too
+ * @param earlier the bodies from which the result was made. It may keep their mistakes, such as an unknown state
  * @param tidy may modify the result in place, once it has passed the schema
  */
 export function toResult(
   result: JsonValue,
   before: Pick<StoredPlan, 'plan' | 'org'>,
   maxBytes: number,
-  strict: boolean,
+  earlier: readonly (string | undefined)[],
   tidy?: (plan: Plan) => void,
 ): PlanDocument | { readonly refused: ReturnType<typeof invalidResult> } {
   const faults = [...checkPlan(result)];
@@ -158,8 +156,8 @@ export function toResult(
     const plan = result as unknown as Plan;
     if (plan.objectId !== before.plan) faults.push({ pointer: '/objectId', detail: 'cannot be changed' });
     tidy?.(plan);
-    const document = toDocument(plan, strict);
-    faults.push(...document.faults);
+    const document = toDocument(plan);
+    faults.push(...document.faults, ...omitKnownMistakes(plan, earlier));
     // The result has the same size limit as a request body. Otherwise, a client could not PUT a plan that it has read.
     if (isLongerThan(maxBytes, document.body)) {
       faults.push({

@@ -2,7 +2,6 @@ import { tree } from '../es/generated/tree.ts';
 import { canonical } from '../lib/json/canonical.ts';
 import { countCustomValues, maxCustomValues } from '../plan/custom.ts';
 import { forEachNode, forEachPossibleNode } from '../plan/document/tree.ts';
-import { states } from '../plan/states.ts';
 import type { Plan } from '../plan/types.ts';
 import type { Fault } from '../routes/generated/validators.js';
 
@@ -17,10 +16,9 @@ export interface PlanDocument {
 
 /**
  * Prepares a plan for the commit: lists the IDs of its objects, serializes it in canonical form, and finds its faults.
- *
- * @param strict whether to also report values that are valid, but probably a mistake
+ * Its mistakes, such as an unknown state, depend on what is stored, and are found by `new-mistakes.ts`.
  */
-export function toDocument(plan: Plan, strict = false): PlanDocument {
+export function toDocument(plan: Plan): PlanDocument {
   const org = plan._org;
   const objects: string[] = [];
   let isOfOneOrg = true;
@@ -33,7 +31,7 @@ export function toDocument(plan: Plan, strict = false): PlanDocument {
   const isValidTree =
     isOfOneOrg && new Set(objects).size === objects.length && customValues <= maxCustomValues;
   // `treeFaults` walks the tree again to find each fault's JSON pointer, so a valid plan skips it.
-  const faults = [...(isValidTree ? [] : treeFaults(plan)), ...(strict ? strictFaults(plan) : [])];
+  const faults = isValidTree ? [] : treeFaults(plan);
   return { org, objects, body: canonical(plan), faults };
 }
 
@@ -98,20 +96,6 @@ function customFaults(body: unknown): Fault[] {
   if (pointer === undefined) return [];
   const detail = `exceeds the limit of ${maxCustomValues} custom values in a plan; this plan has ${total}, so remove fields or shorten lists`;
   return [{ pointer, detail }];
-}
-
-/**
- * Returns what is probably a mistake in a plan that the schema accepts. Only writes with `Prefer: handling=strict` are
- * refused for these mistakes, because stored plans may already have them, and clients must be able to send those plans
- * back.
- */
-function strictFaults({ state, validFrom, validTo }: Plan): Fault[] {
-  const faults: Fault[] = [];
-  if (state !== undefined && !Object.hasOwn(states, state))
-    faults.push({ pointer: '/state', detail: 'is not the postal code of a US state or territory' });
-  if (validFrom !== undefined && validTo !== undefined && validTo < validFrom)
-    faults.push({ pointer: '/validTo', detail: `is before validFrom, ${validFrom}` });
-  return faults;
 }
 
 /** Returns the fault of a body whose id differs from that of the path; none if its id is not a string. */

@@ -8,13 +8,11 @@ export interface Preferences {
   /** Milliseconds to wait until the write is searchable; undefined if the client does not wait. */
   readonly waitMs: number | undefined;
   readonly minimal: boolean;
-  /** Whether to refuse plans that are valid, but probably a mistake. */
-  readonly strict: boolean;
   /** The value of `Preference-Applied`; undefined if no supported preference was given. */
   readonly applied: string | undefined;
 }
 
-const none: Preferences = { waitMs: undefined, minimal: false, strict: false, applied: undefined };
+const none: Preferences = { waitMs: undefined, minimal: false, applied: undefined };
 const maxWaitS = 30;
 const token = /^[!#$%&'*+.^_`|~0-9a-z-]+$/;
 
@@ -29,16 +27,10 @@ export function parsePreferences(header: string | undefined): Preferences {
   const waitS =
     wait !== undefined && /^[0-9]{1,9}$/.test(wait) ? Math.min(Number(wait), maxWaitS) : undefined;
   const minimal = found.get('return') === 'minimal';
-  const strict = found.get('handling') === 'strict';
-  const applied = [
-    ...(waitS === undefined ? [] : [`wait=${waitS}`]),
-    ...(minimal ? ['return=minimal'] : []),
-    ...(strict ? ['handling=strict'] : []),
-  ];
+  const applied = [...(waitS === undefined ? [] : [`wait=${waitS}`]), ...(minimal ? ['return=minimal'] : [])];
   return {
     waitMs: waitS === undefined ? undefined : waitS * 1_000,
     minimal,
-    strict,
     applied: applied.length > 0 ? applied.join(', ') : undefined,
   };
 }

@@ -19,9 +19,9 @@ export function reverse(
   undone: Pick<Revision, 'plan' | 'org' | 'body'>,
   before: string | undefined,
   current: StoredPlan | undefined,
-  { maxBytes, strict }: { readonly maxBytes: number; readonly strict: boolean },
+  maxBytes: number,
 ) {
-  const toPlan = (plan: Json) => toResult(plan, undone, maxBytes, strict);
+  const toPlan = (plan: Json) => toResult(plan, undone, maxBytes, [before, current?.body]);
   if (before === undefined) return { refused: missing('The history has no plan before this revision.') };
   if (undone.body === undefined) {
     // The undone revision deleted the plan. If the plan exists now, someone has created it again since.

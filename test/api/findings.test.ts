@@ -3,9 +3,9 @@ import { makeVariants, setLimits } from '../../insurance/rules/checks/variants.f
 import { authorize, call } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 
-/** Stores plans that no quote finds, and returns their revisions. Findings refuse no write, not even a strict one. */
+/** Stores plans that no quote finds, and returns their revisions. Findings refuse no write. */
 async function store(plans, as) {
-  const headers = { ...(await authorize(as)), prefer: 'handling=strict' };
+  const headers = await authorize(as);
   const revisions = [];
   for (const { state, premiums, ...body } of plans) {
     const response = await call('POST', '/v1/plans', { body, headers });

@@ -49,7 +49,7 @@ async function beginImport(): Promise<RawConnection> {
     `Authorization: Bearer ${bearer}`,
     `Content-Type: ${ndjson}`,
     'Transfer-Encoding: chunked',
-    'Prefer: handling=strict, read-ahead',
+    'Prefer: read-ahead',
   ];
   connection.socket.write(`POST /v1/imports HTTP/1.1\r\n${headers.join('\r\n')}\r\n\r\n`);
   connection.sendChunk(`${planLine(unique())}\n`);
@@ -65,7 +65,7 @@ test('an import that reads ahead responds only after its body has ended', async 
   connection.socket.write('0\r\n\r\n');
   await until('the import has ended', 20_000, async () => connection.text.endsWith('\r\n0\r\n\r\n'));
   connection.socket.destroy();
-  expect(connection.text).toMatch(/preference-applied: handling=strict, read-ahead.*"outcome":"created"/is);
+  expect(connection.text).toMatch(/preference-applied: read-ahead.*"outcome":"created"/is);
 });
 
 test('a client that disconnects while its import reads ahead frees its slot, and writes nothing', async () => {

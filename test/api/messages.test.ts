@@ -49,34 +49,6 @@ describe('a rejected plan', () => {
     });
   });
 
-  test('with merely doubtful values is refused only with `handling=strict`', async () => {
-    const plan = { ...planNumber(unique()), state: 'XX', validFrom: '2026-02-01', validTo: '2026-01-31' };
-    const errors = [
-      { pointer: '/state', detail: 'is not the postal code of a US state or territory' },
-      { pointer: '/validTo', detail: 'is before validFrom, 2026-02-01' },
-    ];
-    const strict = { prefer: 'handling=strict' };
-    expect(await post(plan, strict)).toMatchObject({ status: 422, errors });
-    const headers = { ...strict, 'content-type': 'application/x-ndjson' };
-    const imported = await call('POST', '/v1/imports', { body: plan, headers });
-    expect(imported.headers.get('preference-applied')).toBe('handling=strict');
-    expect(await imported.json()).toMatchObject({ status: 422, problem: { errors } });
-
-    const path = `/v1/plans/${plan.objectId}`;
-    const created = await call('PUT', path, { body: plan, headers: { 'if-none-match': '*' } });
-    expect(created.status).toBe(201);
-    const change = { ...strict, 'if-match': '*' };
-    const put = await call('PUT', path, { body: plan, headers: change });
-    expect(await put.json()).toMatchObject({ status: 422, errors });
-    const refused = await call('PATCH', path, { body: { state: 'TX' }, headers: change });
-    expect(await refused.json()).toMatchObject({ status: 422, errors: errors.slice(1) });
-    const patched = await call('PATCH', path, {
-      body: { state: 'TX', validTo: '2026-02-01' },
-      headers: change,
-    });
-    expect([patched.status, patched.headers.get('preference-applied')]).toEqual([200, 'handling=strict']);
-  });
-
   test('can be checked without writing it', async () => {
     const plan = planNumber(unique());
     const check = (body: object) => call('POST', '/v1/plans?isDryRun=true', { body });

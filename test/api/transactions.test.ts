@@ -107,7 +107,7 @@ test('any refused transaction leaves plans, feed, and history as they were', asy
   for (const [seed, [status, ...faulty]] of faults.entries()) {
     const property = fc.asyncProperty(actions, fc.nat(4), async (chosen, at) => {
       const writes = chosen.map((action, index) => action(others[index])).toSpliced(at, 0, ...faulty);
-      expect((await transact(writes, { headers: { prefer: 'handling=strict' } })).status).toBe(status);
+      expect((await transact(writes)).status).toBe(status);
     });
     await fc.assert(property, { seed, numRuns: 3 });
   }

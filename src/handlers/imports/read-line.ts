@@ -1,4 +1,5 @@
 import { type JsonMessages, parseJson } from '../../lib/json/parse.ts';
+import { findMistakes } from '../../plan/mistakes.ts';
 import type { Plan } from '../../plan/types.ts';
 import { encodeFacts } from '../../revision-facts.ts';
 import { problem } from '../../routes/answer.ts';
@@ -30,6 +31,8 @@ export type LineDocument = Pick<PlanDocument, 'org' | 'objects' | 'body'> & {
   /** The revision that the line is based on; `0` if the plan must be new, and undefined if the line does not say. */
   readonly base: string | undefined;
   readonly facts?: string | undefined;
+  /** Whether the plan has a mistake, such as an unknown state. It is refused unless the stored plan has that, too. */
+  readonly hasMistakes?: boolean;
 };
 
 const jsonMessages: JsonMessages = {
@@ -47,7 +50,6 @@ const jsonMessages: JsonMessages = {
 export function readLine(
   bytes: Uint8Array | undefined,
   maxBytes: number,
-  strict = false,
 ): { readonly document: LineDocument } | { readonly refused: Refused; readonly objectId?: string } {
   if (bytes === undefined)
     return { refused: problem('body-too-large', { detail: `The line exceeds ${maxBytes} bytes.` }) };
@@ -63,10 +65,17 @@ export function readLine(
   // `checkPlan` has accepted the value as a plan.
   const plan = tree as Plan;
   const base = revision === undefined ? undefined : String(revision);
-  const { org, objects, body, faults } = toDocument(plan, strict);
+  const { org, objects, body, faults } = toDocument(plan);
   if (faults.length > 0) return { refused: invalidTree(faults), objectId: plan.objectId };
   if (isLongerThan(maxBytes, body)) return { refused: bodyTooLarge(maxBytes), objectId: plan.objectId };
-  return { document: { plan: plan.objectId, base, org, objects, body, facts: toFacts(marks) } };
+  const hasMistakes = findMistakes(plan).length > 0;
+  return { document: { plan: plan.objectId, base, org, objects, body, facts: toFacts(marks), hasMistakes } };
+}
+
+/** Returns why a line is rejected if its plan has a mistake that the `stored` plan lacks. */
+export function refuseMistakes(plan: Plan, stored: Plan | undefined): Refused | undefined {
+  const mistakes = findMistakes(plan, stored === undefined ? [] : [stored]);
+  return mistakes.length === 0 ? undefined : invalidTree(mistakes);
 }
 
 /** Returns the parts of a `PlanAtRevision`; any other value is the plan itself. */

@@ -8,7 +8,7 @@ import { LineWriter } from '../imports/line-writer.ts';
 import { readAhead } from '../imports/read-ahead.ts';
 import { answerLines } from '../imports/window.ts';
 import { acquireSlot } from '../limits.ts';
-import { parsePreferences, prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
+import { prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
 import { requireOwnStore, toAuthor } from '../writes.ts';
 
 /** Redis syncs concurrent writes to disk together: 256 lines in flight are 50 % faster than 64. */
@@ -28,14 +28,12 @@ export const importPlans: Handlers<Context>['importPlans'] = async (request, con
     throw new Failure('unavailable', detail, { retryAfterS: 1 });
   }
   const incoming = new Body(body.getReader(), context.bodyBytes, context.streamIdleMs, context.closing);
-  const { strict } = parsePreferences(headers.prefer);
   const countsRemovedCustom = prefersRemovedCustom(headers.prefer);
   const writer = new LineWriter({
     context,
     principal,
     author: toAuthor(context, request),
     existing: query.existing,
-    strict,
     countsRemovedCustom,
     isIdle: () => incoming.cut === 'idle',
   });
@@ -70,7 +68,6 @@ export const importPlans: Handlers<Context>['importPlans'] = async (request, con
     query.hasToken ? writer.token : undefined,
   );
   const applied = [
-    ...(strict ? ['handling=strict'] : []),
     ...(readsAhead ? ['read-ahead'] : []),
     ...(countsRemovedCustom ? ['count-removed-custom'] : []),
   ].join(', ');

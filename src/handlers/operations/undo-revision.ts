@@ -17,11 +17,11 @@ export const undoRevision: Handlers<Context>['undoRevision'] = async (request, c
   return changePlan<'undoRevision'>(context, request, {
     content: { undo: request.params.revision },
     heldBytes: (undone.body?.length ?? 0) + (base?.body?.length ?? 0),
-    apply(current, strict) {
+    apply(current) {
       if ('refused' in found) return found;
       if (base === undefined && undone.body !== undefined)
         return conflict('This revision created the plan. To undo that, delete the plan.');
-      return reverse(undone, base?.body, current, { maxBytes: context.bodyBytes, strict });
+      return reverse(undone, base?.body, current, context.bodyBytes);
     },
   });
 };

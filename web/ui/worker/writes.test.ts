@@ -20,7 +20,7 @@ function open(count, refuse = (_numbers) => undefined) {
   return { prepared, sent, apply };
 }
 
-test('all transactions are strict, share one named change set, and never split a plan', async () => {
+test('all transactions share one named change set, and never split a plan', async () => {
   const { prepared, sent, apply } = open(9);
   await apply();
   expect(sent.map(({ numbers }) => numbers)).toEqual([
@@ -31,7 +31,7 @@ test('all transactions are strict, share one named change set, and never split a
     'change-set': sent[0].headers['change-set'],
     'change-reason': 'R%C3%A9ason',
   });
-  expect(sent.map(({ headers }) => headers.prefer)).toEqual(['handling=strict', 'handling=strict, wait=5']);
+  expect(sent.map(({ headers }) => headers.prefer)).toEqual([undefined, 'wait=5']);
   expect(prepared.result).toEqual({ saved: 9, refused: [], left: 0, isComplete: true });
 });
 

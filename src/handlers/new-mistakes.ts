@@ -1,0 +1,52 @@
+/** Tells the mistakes that a write introduces from those that the plan already has (`src/plan/mistakes.ts`). */
+import { findRevisions } from '../es/history-index.ts';
+import { findMistakes, type Mistake } from '../plan/mistakes.ts';
+import type { Plan } from '../plan/types.ts';
+import type { Caller } from '../store/commit.ts';
+import type { Store } from '../store/connection.ts';
+import { readPlan } from '../store/reads.ts';
+import type { Context } from './context.ts';
+import { findRevision, openHistory } from './revisions.ts';
+
+/** How many of a plan's newest revisions are searched for a mistake that an undo brings back. */
+const maxRevisions = 1_000;
+
+/** Returns the mistakes of a plan that none of these stored bodies has. They are parsed only if that matters. */
+export function omitKnownMistakes(plan: Plan, bodies: readonly (string | undefined)[]): Mistake[] {
+  if (findMistakes(plan).length === 0) return [];
+  return findMistakes(
+    plan,
+    bodies.flatMap((body) => (body === undefined ? [] : JSON.parse(body))),
+  );
+}
+
+/** Returns the mistakes that the stored plan lacks. Reads it only if that matters. Throws `Failure('unavailable')`. */
+export async function findNewMistakes(store: Store, caller: Caller, plan: Plan): Promise<Mistake[]> {
+  if (findMistakes(plan).length === 0) return [];
+  return omitKnownMistakes(plan, [(await readPlan(store, caller, plan.objectId))?.body]);
+}
+
+/**
+ * Like `findNewMistakes`, but also accepts the mistakes of the plan's earlier revisions. To undo several writes of one
+ * plan, a client calculates the result itself, and sends it as a whole. Throws `Failure`.
+ */
+export async function findUnprecedentedMistakes(
+  context: Context,
+  caller: Caller,
+  plan: Plan,
+  signal: AbortSignal,
+): Promise<Mistake[]> {
+  let mistakes = await findNewMistakes(context.store, caller, plan);
+  if (mistakes.length === 0) return [];
+  const scope = await openHistory(context, caller, undefined, signal);
+  const filter = { ...scope, plans: [plan.objectId], before: undefined };
+  const bounds = { limit: maxRevisions, timeoutMs: context.searchTimeoutMs, signal };
+  for (const { revision } of (await findRevisions(context.search, filter, bounds)).items) {
+    signal.throwIfAborted();
+    const earlier = await findRevision(context, caller, plan.objectId, revision);
+    const lacking = new Set(omitKnownMistakes(plan, [earlier?.body]).map(({ pointer }) => pointer));
+    mistakes = mistakes.filter(({ pointer }) => lacking.has(pointer));
+    if (mistakes.length === 0) break;
+  }
+  return mistakes;
+}
