@@ -15,7 +15,7 @@ import { checkKernel } from '../maintenance/doctor/kernel.ts';
 import { toReport } from '../maintenance/doctor/report.ts';
 import { Names } from '../names.ts';
 import { openAuthentication } from '../roles/authentication.ts';
-import { closeStore, describeRefusedDatabase, openStore, untilReady } from '../store/connection.ts';
+import { closeStore, openStore, untilReady } from '../store/connection.ts';
 import { checkDurability } from '../store/durability.ts';
 import { Sentinels } from '../store/sentinels.ts';
 import { defineCommand, exitCodes, type Values } from './command.ts';
@@ -140,10 +140,8 @@ async function withRedis(config: Config, caFile: string | undefined): Promise<(F
   const store = openStore(config, logger, new Names(config.namePrefix));
   // The connection reports a refused password only as an event, and keeps trying, as it does during an outage.
   const refusal = Promise.withResolvers<never>();
-  let databaseNote: string | undefined;
   store.redis.on('error', (error) => {
     if (isRefusedLogin(error)) refusal.reject(error);
-    databaseNote ??= describeRefusedDatabase(error);
   });
   try {
     await Promise.race([untilReady(store.redis, connectMs), refusal.promise]);
@@ -154,7 +152,6 @@ async function withRedis(config: Config, caFile: string | undefined): Promise<(F
     if ((isCluster || config.redisSentinels !== undefined) && 'remotePort' in stream)
       url.host = `${stream.remoteAddress}:${stream.remotePort}`;
     const findings = await checkRedis(store, url.href, caFile);
-    if (databaseNote !== undefined) findings.push({ part: 'redis', note: databaseNote });
     return [...(await withSearch(config, (search) => checkLosses({ store, search }))), ...findings];
   } finally {
     closeStore(store);

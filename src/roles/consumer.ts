@@ -23,7 +23,7 @@ import {
   type Store,
   untilReady,
 } from '../store/connection.ts';
-import { requireDurable, watchDurability } from '../store/durability.ts';
+import { requireIndexable, watchDurability } from '../store/durability.ts';
 import { lossesIn } from '../store/indexing/pipeline.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
@@ -109,7 +109,7 @@ export async function runConsumerRole(
   const stopHealth = serveHealth(config.apiHost, config.healthPort, state, metrics, findReason);
   const prepared = await retryUntilShutdown(pause, signal, async () => {
     await untilReady(store.redis, connectMs);
-    await requireDurable(store);
+    await requireIndexable(store);
     const id = await gate.check(true);
     if (id !== undefined) await consumer.prepare(id);
     return true;

@@ -1,10 +1,12 @@
 import type { Config } from '../config.ts';
 import type { Engines } from '../engines.ts';
 import { openSearch } from '../es/client.ts';
+import { Failure } from '../lib/failure.ts';
 import { createLogger } from '../lib/log.ts';
 import { Names } from '../names.ts';
 import { closeStore, openStore, type RedisAddress, type Store, untilReady } from '../store/connection.ts';
-import { mapRedisErrors } from '../store/errors.ts';
+import { asFailure } from '../store/errors.ts';
+import { RefusedDatabaseError } from '../store/refused-database.ts';
 
 const connectMs = 10_000;
 /**
@@ -21,7 +23,10 @@ export async function withStore<T>(
   // Commands report errors themselves, so the logger is silent.
   const store = openStore(config, createLogger('command', 'silent'), new Names(config.namePrefix));
   try {
-    await mapRedisErrors(untilReady(store.redis, connectMs));
+    await untilReady(store.redis, connectMs).catch((error: unknown) => {
+      if (!(error instanceof RefusedDatabaseError)) throw asFailure(error);
+      throw new Failure('unavailable', `${error.message} ${error.remedy}`);
+    });
     return await work(store);
   } finally {
     closeStore(store);

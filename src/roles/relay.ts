@@ -25,7 +25,7 @@ import {
   redisNowMs,
   untilReady,
 } from '../store/connection.ts';
-import { requireDurable, watchDurability } from '../store/durability.ts';
+import { requireIndexable, watchDurability } from '../store/durability.ts';
 import { lossesIn } from '../store/indexing/pipeline.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
@@ -64,7 +64,7 @@ export async function runRelay(
   const name = `relay-${crypto.randomUUID()}`;
   const broker = await retryUntilShutdown(pause, signal, async () => {
     await untilReady(store.redis, connectMs).catch(blame('Redis'));
-    await requireDurable(store).catch(blame('Redis'));
+    await requireIndexable(store).catch(blame('Redis'));
     await gate.checkIfReachable();
     await deleteFormerQueues({ ...config, store }).catch(blame('Redis'));
     return Broker.open({ ...config, names, logger, losses: lossesIn(store) }).catch(blame('RabbitMQ'));

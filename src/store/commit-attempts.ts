@@ -7,6 +7,7 @@ import {
   asFailure,
   isConnectionFault,
   outcomeUnknown,
+  RefusedError,
   replyError,
   storeBusy,
   unavailable,
@@ -134,6 +135,7 @@ async function sendOnce(
   } catch (error) {
     // `GroupCommit` refuses a commit that would arrive too late. That is not a lost connection.
     if (error instanceof Failure) throw error;
+    if (error instanceof RefusedError) throw asFailure(error);
     // Redis has refused the wait for its replicas, and would refuse another attempt, too.
     if (error instanceof BarrierError && !isConnectionFault(error.cause)) throw error;
     if (wasRedirected(error)) return 'unsent';

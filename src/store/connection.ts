@@ -8,11 +8,12 @@ import type { Cache } from './cache/cache.ts';
 import { type ClockState, measureClock } from './clock.ts';
 import { type Info, PrimaryConnector } from './cluster/primary-connector.ts';
 import { countReplicas } from './cluster/shard.ts';
-import { RefusedError, replyError, wasRedirected } from './errors.ts';
+import { RefusedError, wasRedirected } from './errors.ts';
 import { UnreadableEntries } from './feed/unreadable.ts';
 import { GroupCommit } from './group-commit.ts';
 import { toService } from './managed-service.ts';
 import { keepRecent } from './recent-count.ts';
+import { RefusedDatabaseError, toSelectFailure } from './refused-database.ts';
 import { type SentinelAddress, Sentinels } from './sentinels.ts';
 import type { Durability, Memory } from './server-state.ts';
 
@@ -30,7 +31,7 @@ export interface Store extends ClockState {
   /** When the newest memory measurement began, by `performance.now()`. `memoryMeasured` resolves when it ends. */
   memoryMeasuredMs: number;
   memoryMeasured: Promise<void>;
-  /** How Redis stores acknowledged writes; undefined before the first check. */
+  /** How Redis stored acknowledged writes when that was last logged; undefined before the first check. */
   durability: Durability | undefined;
   /** Maximum size of the stream of changes, in bytes; commits beyond it are rejected. */
   streamBytes: number;
@@ -134,7 +135,7 @@ function connect(
   const redis: Redis = new Redis(redisUrl, all);
   // While the connection is down, each waiting write adds a listener, so turn off the warning about too many.
   redis.setMaxListeners(0);
-  reportErrors(redis, logger);
+  reportErrors(redis, redisUrl, logger);
   if (given !== undefined) raiseBarrier(redis, given);
   else if (sentinels !== undefined && replicas === undefined) {
     const watched = new Sentinels(sentinels, name, isTls);
@@ -147,11 +148,19 @@ function connect(
   return redis;
 }
 
-function reportErrors(redis: Redis, logger: Logger): void {
+function reportErrors(redis: Redis, redisUrl: string, logger: Logger): void {
   redis.on('ready', () => refusals.delete(redis));
   redis.on('error', (error: Error) => {
-    const warning = describeRefusedDatabase(error);
-    if (warning !== undefined) return logger.warn({ warning }, 'redis refused the database');
+    // If `SELECT` fails, ioredis only emits this event, and goes on with database 0 (6.2.0). Throwing here fails its
+    // handshake instead: it emits the thrown error, closes the connection before it is ready, and tries again.
+    const failure = redis.status === 'connect' ? toSelectFailure(error, redisUrl) : undefined;
+    if (failure !== undefined) throw failure;
+    if (error instanceof RefusedDatabaseError) {
+      if (!(refusals.get(redis) instanceof RefusedDatabaseError))
+        logger.error({ reason: error.message, remedy: error.remedy }, 'redis refused the database');
+      refusals.set(redis, error);
+      return;
+    }
     const refused =
       error instanceof RefusedError ? error.message : describeRefusedCertificate(error, 'Redis', 'REDIS_URL');
     if (refused === undefined) refusals.delete(redis);
@@ -161,21 +170,6 @@ function reportErrors(redis: Redis, logger: Logger): void {
       'redis connection failed',
     );
   });
-}
-
-/**
- * Returns what has happened and what to do, if an error of a connection means that Redis has refused the database in
- * its URL. ioredis then goes on with database 0 (6.2.0). Planbase does too, because existing stores are there.
- */
-export function describeRefusedDatabase(error: Error & { command?: { name: string } }): string | undefined {
-  // Other replies, such as BUSY, say nothing about the database.
-  const isRefusal = error.name === replyError && /^(ERR|NOPERM) /.test(error.message);
-  if (!isRefusal || error.command?.name !== 'select') return undefined;
-  return (
-    `Redis has refused the database in REDIS_URL (${error.message}), so Planbase uses database 0. ` +
-    "Change the database in REDIS_URL to /0. Don't make Redis accept the other one, as by raising its setting " +
-    '"databases", because Planbase would then switch to an empty store.'
-  );
 }
 
 const toAddress = (address: string | RedisAddress): RedisAddress =>
@@ -229,17 +223,20 @@ export function findRefusal(redis: Redis): RefusedError | undefined {
   return refusals.get(redis);
 }
 
-/** Resolves when commands can be sent, or rejects after `timeoutMs`. */
+/** Resolves when commands can be sent. Rejects after `timeoutMs`, or as soon as Redis refuses the database. */
 export async function untilReady(redis: Redis, timeoutMs: number): Promise<void> {
   if (redis.status === 'ready') return;
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   const timer = setTimeout(() => reject(findRefusal(redis) ?? new Error('Redis is unreachable')), timeoutMs);
-  redis.once('ready', resolve);
+  const onError = (error: Error) => {
+    if (error instanceof RefusedDatabaseError) reject(error);
+  };
+  redis.once('ready', resolve).on('error', onError);
   try {
     await promise;
   } finally {
     clearTimeout(timer);
-    redis.off('ready', resolve);
+    redis.off('ready', resolve).off('error', onError);
   }
 }
 

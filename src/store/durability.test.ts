@@ -9,7 +9,7 @@ test.each([
   ['Amazon ElastiCache', true, undefined, 'EffectiveDurability', []],
   ['Amazon ElastiCache', true, replicas, undefined, [unknownDurability]],
   ['Amazon ElastiCache', false, undefined, undefined, [unknownDurability]],
-  ['Linux 6.1.0 x86_64', true, replicas, undefined, [expect.stringContaining('Set appendonly yes')]],
+  ['Linux 6.1.0 x86_64', true, replicas, undefined, []],
 ])(
   'without an append-only file, says what keeps the writes of %s (%#)',
   (os, isCluster, waited, reliance, warnings) => {

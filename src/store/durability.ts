@@ -1,9 +1,10 @@
+import { delay } from '../lib/delay.ts';
 import { toReason } from '../lib/error-reason.ts';
 import { readReplicas } from './barrier.ts';
 import type { Store } from './connection.ts';
-import { isConnectionFault } from './errors.ts';
-import { toService } from './managed-service.ts';
-import type { Durability, ReplicaState } from './server-state.ts';
+import { checkPersistence, recheckMs } from './persistence.ts';
+import type { Durability, Persistence, ReplicaState } from './server-state.ts';
+import { evictsKeys, findWriteRefusal, type Risk, type Setting } from './write-refusal.ts';
 
 /**
  * Checks Redis' settings now and after each reconnect, and logs those that may lose data. Call it once for each
@@ -19,30 +20,38 @@ export function watchDurability(store: Store): void {
   if (store.redis.status === 'ready') check();
 }
 
+/** Notices changed settings even while nobody writes, so that the next write is refused, until `signal` is aborted. */
+export async function followPersistence(store: Store, signal: AbortSignal): Promise<void> {
+  const check = async () => {
+    const found = findWriteRefusal(await checkPersistence(store));
+    const logged = store.durability && findWriteRefusal(store.durability);
+    if (found?.text !== logged?.text) await checkDurability(store);
+  };
+  while (!signal.aborted) {
+    // The connection reports its own failures.
+    await check().catch(() => {});
+    await delay(recheckMs, signal);
+  }
+}
+
 /** Reads the durability of Redis, and logs problems if it has changed since the last check. */
 export async function checkDurability(store: Store): Promise<Durability> {
   const { redis, logger } = store;
-  const [server, memory, cluster, persistence, fsync, replicas] = await Promise.all([
-    redis.info('server'),
-    redis.info('memory'),
+  const [persistence, cluster, replicas] = await Promise.all([
+    checkPersistence(store),
     redis.info('cluster'),
-    redis.info('persistence'),
-    readFsync(store),
     readReplicaState(store),
   ]);
   const durability: Durability = {
-    evictionPolicy: /^maxmemory_policy:(\S+)/m.exec(memory)?.[1] ?? 'unknown',
+    ...persistence,
     isCluster: cluster.includes('cluster_enabled:1'),
-    service: toService(/^os:(.*)/m.exec(server)?.[1]),
-    isAppendOnly: /^aof_enabled:1/m.test(persistence),
-    ...fsync,
-    hasMemoryLimit: !/^maxmemory:0\b/m.test(memory),
     replicas,
   };
   if (JSON.stringify(durability) !== JSON.stringify(store.durability)) {
-    const refused = describeRefusal(durability);
-    const fields = { ...durability, reason: refused };
-    if (refused !== undefined) logger.error(fields, 'redis evicts keys, not ready');
+    const refusal = findWriteRefusal(durability);
+    if (refusal !== undefined)
+      logger.error({ reason: refusal.text }, 'redis would lose writes, refusing them');
+    else if (store.durability && findWriteRefusal(store.durability)) logger.info('redis keeps writes again');
     const reliance = describeReliance(durability);
     if (reliance !== undefined) logger.info({ reliance }, 'redis durability is left to the service');
     for (const warning of [...listWarnings(durability), ...listMissingReplicas(durability)])
@@ -52,37 +61,28 @@ export async function checkDurability(store: Store): Promise<Durability> {
   return durability;
 }
 
-/** Throws an error with the remedy if processes must not work with this Redis. */
-export async function requireDurable(store: Store): Promise<void> {
-  const refused = describeRefusal(await checkDurability(store));
-  if (refused !== undefined) throw new Error(refused);
+/**
+ * Returns why a process cannot become ready with this Redis; undefined if it can. A store that refuses writes can still
+ * be read, so proxies must keep routing to it. A new one has nothing to read, so its installation fails at once.
+ */
+export function describeUnusable(persistence: Persistence): string | undefined {
+  return persistence.hasStore ? undefined : findWriteRefusal(persistence)?.text;
 }
 
-/** A way in which Redis may lose data. */
-export interface Risk {
-  /** What can happen, and the remedy. */
-  readonly text: string;
-  /** The Redis settings that remove the risk, if any. `maxmemory` has no value, which depends on the machine. */
-  readonly settings: readonly Setting[];
+/**
+ * Throws an error with the remedy if the relay and the consumers must not start. They bring confirmed writes to the
+ * indices even if new ones are refused, but not from a Redis that evicts keys, whose losses they would copy.
+ */
+export async function requireIndexable(store: Store): Promise<void> {
+  const durability = await checkDurability(store);
+  const reason = evictsKeys(durability) ? findWriteRefusal(durability)?.text : describeUnusable(durability);
+  if (reason !== undefined) throw new Error(reason);
 }
-
-type Setting = readonly [name: string, value: string] | readonly [name: 'maxmemory'];
 
 const toRisk = (danger: string, ...settings: Setting[]): Risk => ({
   text: `${danger} Set ${settings.map((setting) => setting.join(' ')).join(' and ')}.`,
   settings,
 });
-
-export function findEvictionRisk({ evictionPolicy }: Durability): Risk | undefined {
-  if (evictionPolicy === 'noeviction') return undefined;
-  const danger = `Redis evicts keys when its memory is full (maxmemory-policy ${evictionPolicy}), so plans would be lost.`;
-  return toRisk(danger, ['maxmemory-policy', 'noeviction']);
-}
-
-/** Returns why processes must not work with such a Redis; undefined if they may. */
-export function describeRefusal(durability: Durability): string | undefined {
-  return findEvictionRisk(durability)?.text;
-}
 
 /** Describes the durability that Planbase assumes of a managed service and cannot check; undefined if none. */
 export function describeReliance({ service, isCluster, replicas }: Durability): string | undefined {
@@ -103,7 +103,7 @@ export function listWarnings(durability: Durability): string[] {
   return listRisks(durability).map(({ text }) => text);
 }
 
-/** Returns the risks that cause only a warning. Unlike eviction, they do not stop Planbase from using this Redis. */
+/** Returns the risks that cause only a warning. `findWriteRefusal` has those that stop writes. */
 export function listRisks(durability: Durability): Risk[] {
   const risks = listStorageRisks(durability);
   if (!durability.hasMemoryLimit) {
@@ -158,25 +158,14 @@ function listStorageRisks(durability: Durability): Risk[] {
 }
 
 function listFsyncRisks({ isAppendOnly, fsync, pausesFsync }: Durability): Risk[] {
-  const syncAlways: Setting = ['appendfsync', 'always'];
-  if (!isAppendOnly) {
-    const danger = 'Redis has no append-only file, so a restart loses acknowledged writes.';
-    return [toRisk(danger, ['appendonly', 'yes'], syncAlways)];
-  }
+  if (!isAppendOnly) return [];
   if (fsync === undefined) {
     const text = 'appendfsync is unknown, because Redis refuses CONFIG GET. Make sure it is set to always.';
-    return [{ text, settings: [syncAlways] }];
-  }
-  if (fsync === 'always') {
-    const danger =
-      'Redis does not sync its append-only file during a rewrite, so a machine crash loses acknowledged writes.';
-    return pausesFsync ? [toRisk(danger, ['no-appendfsync-on-rewrite', 'no'])] : [];
+    return [{ text, settings: [['appendfsync', 'always']] }];
   }
   const danger =
-    fsync === 'everysec'
-      ? 'Redis syncs its append-only file once a second, so a machine crash loses up to two seconds of acknowledged writes.'
-      : `Redis does not sync its append-only file (appendfsync ${fsync}), so a machine crash loses acknowledged writes.`;
-  return [toRisk(danger, syncAlways)];
+    'Redis does not sync its append-only file during a rewrite, so a machine crash loses acknowledged writes.';
+  return pausesFsync ? [toRisk(danger, ['no-appendfsync-on-rewrite', 'no'])] : [];
 }
 
 async function readReplicaState({ redis }: Store): Promise<ReplicaState | undefined> {
@@ -189,17 +178,4 @@ async function readReplicaState({ redis }: Store): Promise<ReplicaState | undefi
     // `INFO` has this field only if `min-replicas-to-write` is set.
     hasMinimum: info.includes('min_slaves_good_slaves'),
   };
-}
-
-/** Reads the fsync settings. `fsync` is undefined if Redis refuses `CONFIG`, as managed services often do. */
-async function readFsync({ redis }: Store): Promise<Pick<Durability, 'fsync' | 'pausesFsync'>> {
-  try {
-    // Names and values alternate.
-    const found = (await redis.config('GET', '*appendfsync*')) as string[];
-    const read = (name: string) => found[found.indexOf(name) + 1];
-    return { fsync: read('appendfsync'), pausesFsync: read('no-appendfsync-on-rewrite') === 'yes' };
-  } catch (error) {
-    if (isConnectionFault(error)) throw error;
-    return { fsync: undefined, pausesFsync: false };
-  }
 }

@@ -104,9 +104,12 @@ export function outcomeUnknown(advice: string, cause?: unknown): Failure {
 /** The message of ioredis for a command that finds no connection, without an offline queue. */
 const neverSentMessage = "Stream isn't writeable and enableOfflineQueue options is false";
 
-/** Returns whether a command was not sent because there was no connection. */
+/** Returns the error for a command that was held back, because the connection failed before its turn. */
+export const neverSent = (cause: Error): Error => new Error(neverSentMessage, { cause });
+
+/** Returns whether a command was not sent, because there was no connection or Planbase refuses this Redis. */
 export function wasNeverSent(error: unknown): boolean {
-  return error instanceof Error && error.message === neverSentMessage;
+  return error instanceof RefusedError || (error instanceof Error && error.message === neverSentMessage);
 }
 
 /** Returns whether a node of a cluster has not run a command, because another one is the primary. */

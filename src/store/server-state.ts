@@ -8,22 +8,32 @@ export interface Memory {
   readonly limitBytes: number;
 }
 
-/** How Redis stores acknowledged writes. */
-export interface Durability {
+/** How one Redis server stores acknowledged writes. */
+export interface Persistence {
   /** `maxmemory-policy`; any other than `noeviction` loses plans. */
   readonly evictionPolicy: string;
-  /** Whether Redis is in cluster mode. */
-  readonly isCluster: boolean;
   /** The managed service that runs this Redis; undefined unless it is MemoryDB or ElastiCache. */
   readonly service: Service | undefined;
   /** Whether there is an append-only file. */
   readonly isAppendOnly: boolean;
+  /** Whether that file was turned on while Redis ran, and is not complete yet. */
+  readonly isWritingFirstFile: boolean;
   /** `appendfsync`; undefined if this user may not read it. */
   readonly fsync: string | undefined;
   /** `no-appendfsync-on-rewrite`: whether Redis skips fsync while it rewrites its append-only file. */
   readonly pausesFsync: boolean;
   /** Whether there is a `maxmemory`. */
   readonly hasMemoryLimit: boolean;
+  /** Whether this installation has begun to use its store. Read only if writes are refused. */
+  readonly hasStore?: boolean;
+  /** Whether Redis has that store, or anyone else's keys. Read only if writes are refused. */
+  readonly hasData?: boolean;
+}
+
+/** How Redis and its replicas store acknowledged writes. */
+export interface Durability extends Persistence {
+  /** Whether Redis is in cluster mode. */
+  readonly isCluster: boolean;
   /** Undefined if no replica has to confirm writes. */
   readonly replicas: ReplicaState | undefined;
 }

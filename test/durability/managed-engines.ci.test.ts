@@ -33,7 +33,7 @@ async function findUnreachable(env) {
 async function startServer(...options) {
   const port = freePort();
   const file = join(makeFolder(), 'server.conf');
-  await Bun.write(file, `bind 127.0.0.1\ndir ${join(file, '..')}\n`);
+  await Bun.write(file, `bind 127.0.0.1\nappendonly yes\nappendfsync always\ndir ${join(file, '..')}\n`);
   const server = Bun.spawn(['redis-server', file, ...options, ...toTlsOptions(port, tls)], {
     stdout: 'ignore',
   });

@@ -50,12 +50,18 @@ test('the commands of findings about Redis fix it, also for its next start', asy
   const isAboutRedis = ({ fix }: Finding) => fix.includes('redis-cli');
   const findings = (await findAll()).filter(isAboutRedis);
   const fixes = findings.map(({ fix }) => fix).join('\n');
-  for (const name of ['appendonly', 'appendfsync', 'maxmemory', 'maxmemory-policy', 'save'])
+  for (const name of ['appendonly', 'appendfsync', 'maxmemory', 'maxmemory-policy'])
     expect(fixes).toContain(` ${name} `);
+  // The snapshots are needed until there is an append-only file.
+  expect(fixes).not.toContain(' save ');
   // Some problems show only when others are solved.
   for (let left = findings; left.length > 0; left = (await findAll()).filter(isAboutRedis)) {
     for (const { fix } of left) expect(await $`sh -c ${fix}`.text()).toEndWith('OK\n');
+    await until('the append-only file is written', 60_000, async () =>
+      /aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/.test(await $`redis-cli -p ${port} INFO`.text()),
+    );
   }
+  expect(await $`redis-cli -p ${port} CONFIG GET save`.text()).toBe('save\n\n');
   // Less than an empty Redis uses.
   await $`redis-cli -p ${port} CONFIG SET maxmemory 100kb && redis-cli -p ${port} CONFIG REWRITE`.quiet();
   const [full] = (await findAll()).filter(isAboutRedis);
@@ -68,10 +74,11 @@ test('the commands of findings about Redis fix it, also for its next start', asy
   expect((await findAll()).filter(({ part }) => part === 'redis')).toEqual([]);
 });
 
-test('notes a database that Redis refuses, without a finding', async () => {
-  const { findings, notes } = await run([], { REDIS_URL: `${env.REDIS_URL}/16` });
-  expect(notes).toContainEqual(expect.stringContaining('so Planbase uses database 0'));
-  expect(JSON.stringify(findings)).not.toContain('database');
+test('finds a database that Redis refuses, and names the URL of the store', async () => {
+  const findings = await findAll([], { REDIS_URL: `${env.REDIS_URL}/16` });
+  expect(findings.filter(({ problem }) => problem.includes('refuses the database'))).toMatchObject([
+    { part: 'redis', fix: expect.stringContaining(`set REDIS_URL to ${env.REDIS_URL}/0`) },
+  ]);
 });
 
 test('finds an index that a full disk has made read-only, and opens it again despite a private CA', async () => {

@@ -12,7 +12,6 @@ test('a quiet minute with a few writes logs no warning in any process', async ()
   // The default intervals, because short ones would hide a wait that is longer than a timeout.
   const stack = await openStack({ LEASE_MS: '' });
   atEnd(stack.stop);
-  await stack.redis.store.redis.config('SET', 'appendonly', 'yes', 'appendfsync', 'always');
   const roles = await Promise.all([
     stack.start('api'),
     stack.start('relay'),

@@ -26,23 +26,23 @@ test('no process becomes ready while Redis evicts keys', async () => {
   const roles = [api, relay, history, stack.launch('search-consumer')];
   for (const role of roles) {
     await until('the reason is in the log', 60_000, async () => {
-      return logs(role, 'redis evicts keys, not ready').length === 1;
+      return logs(role, 'redis would lose writes, refusing them').length === 1;
     });
     await until('the process responds', 60_000, async () => (await fetch(`${role.url}/livez`)).ok);
     expect(await isReady(role)).toBe(false);
   }
   expect(await (await fetch(`${api.url}/readyz`)).json()).toMatchObject({
-    detail: expect.stringContaining('Set maxmemory-policy noeviction'),
+    detail: expect.stringContaining('--maxmemory-policy noeviction'),
   });
   await store.redis.config('SET', 'maxmemory-policy', 'noeviction');
   for (const role of roles) await until('the process is ready', 60_000, () => isReady(role));
 
-  // The separate Redis has no append-only file.
+  // The separate Redis has no memory limit.
   for (const role of roles) expect(logs(role, 'redis may lose data').length).toBeGreaterThan(0);
   expect((await readPipeline(api.url)).durability).toMatchObject({
     evictionPolicy: 'noeviction',
-    appendOnly: false,
-    warnings: expect.arrayContaining([expect.stringContaining('Set appendonly yes')]),
+    appendOnly: true,
+    warnings: expect.arrayContaining([expect.stringContaining('Set maxmemory')]),
   });
 });
 

@@ -1,10 +1,12 @@
 import { afterAll, expect, test } from 'bun:test';
 import { pino } from 'pino';
+import { withStore } from '../../src/roles/engines.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
-import { readPlan } from '../../src/store/reads.ts';
+import { checkReadiness, readPlan } from '../../src/store/reads.ts';
 import { hangOn } from '../support/proxy.ts';
 import { freePort } from '../support/redis.ts';
+import { until } from '../support/until.ts';
 import { everyone, request, startStore } from './own-store.ts';
 
 const own = await startStore();
@@ -64,19 +66,43 @@ test('Redis rejects a write after its deadline, which is sent again if the clock
 });
 
 test.each([
-  ['does not exist', '', 16, 0, 'DB index is out of range'],
-  ['the user may not select', 'confined:secret@', 1, 0, 'NOPERM'],
-  ['exists', '', 1, 1, undefined],
-])('logs which database is used if the one in the URL %s', async (_title, user, named, used, reason) => {
+  ['does not exist', '', '', 16, 'DB index is out of range'],
+  ['the user may not select', 'confined:secret@', 'confined:***@', 1, 'NOPERM'],
+])('never uses database 0 if the one in the URL %s', async (_title, user, shownUser, named, reason) => {
   await own.store.redis.acl('SETUSER', 'confined', 'on', '>secret', '~*', '+@all', '-select');
   const lines = [];
   const logger = pino({}, { write: (line) => lines.push(JSON.parse(line)) });
-  const other = openStore(`${own.redis.url.replace('//', `//${user}`)}/${named}`, logger);
+  const redisUrl = `${own.redis.url.replace('//', `//${user}`)}/${named}`;
+  const other = openStore(redisUrl, logger);
+  const remedy = `set REDIS_URL to ${own.redis.url.replace('//', `//${shownUser}`)}/0`;
   try {
-    await untilReady(other.redis, 60_000);
-    expect(await other.redis.client('INFO')).toContain(` db=${used} `);
-    const warning = expect.stringMatching(`REDIS_URL .*${reason}.* uses database 0.* to /0.* empty store`);
-    expect(lines).toMatchObject(reason ? [{ msg: 'redis refused the database', warning }] : []);
+    await expect(untilReady(other.redis, 60_000)).rejects.toThrow(reason);
+    const refused = { code: 'unavailable', detail: expect.stringContaining('refuses the database') };
+    await expect(commit(other, create('p'), 60_000)).rejects.toMatchObject(refused);
+    const unready = await checkReadiness(other).catch((error) => error);
+    expect(unready).toMatchObject(refused);
+    // Anyone can read why a process is not ready.
+    expect(unready.detail).not.toContain('127.0.0.1');
+    expect(await own.store.redis.dbsize()).toBe(0);
+    expect(lines).toMatchObject([
+      { msg: 'redis refused the database', remedy: expect.stringContaining(remedy) },
+    ]);
+    expect(JSON.stringify(lines)).not.toContain('secret');
+    await expect(withStore({ redisUrl }, async () => {})).rejects.toThrow(remedy);
+  } finally {
+    closeStore(other);
+  }
+});
+
+test('uses the database in the URL once Redis accepts it', async () => {
+  await own.store.redis.acl('SETUSER', 'confined', 'on', '>secret', '~*', '+@all', '-select');
+  const other = openStore(`${own.redis.url.replace('//', '//confined:secret@')}/1`, store.logger);
+  try {
+    await expect(untilReady(other.redis, 60_000)).rejects.toThrow('NOPERM');
+    await own.store.redis.acl('SETUSER', 'confined', '+select');
+    await until('the connection is ready', 60_000, async () => other.redis.status === 'ready');
+    expect(await other.redis.client('INFO')).toContain(' db=1 ');
+    await checkReadiness(other);
   } finally {
     closeStore(other);
   }

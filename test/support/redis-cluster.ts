@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis';
 import { atEnd, makeFolder } from './at-end.ts';
 import type { Certificates } from './certificates.ts';
-import { freePort } from './redis.ts';
+import { freePort, keepsWrites } from './redis.ts';
 import { until } from './until.ts';
 
 /** A server in cluster mode. */
@@ -43,6 +43,7 @@ export async function startNode(tls?: Certificates): Promise<ClusterNode> {
       makeFolder(),
       '--save',
       '',
+      ...keepsWrites,
       ...options,
       ...(tls ? toTlsOptions(port, tls) : []),
     ],

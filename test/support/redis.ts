@@ -9,6 +9,9 @@ import { freePort } from './ports.ts';
 
 export { freePort };
 
+/** The options without which Planbase refuses writes. */
+export const keepsWrites = ['--appendonly', 'yes', '--appendfsync', 'always'];
+
 /** A separate Redis for a test, with an empty data folder. */
 export interface OwnRedis {
   readonly url: string;
@@ -43,8 +46,10 @@ export async function runRedis(
       folder,
       '--save',
       '',
-      '--appendonly',
-      'no',
+      ...keepsWrites,
+      // Otherwise, Redis refuses to stop while it writes its first append-only file, as a new replica does.
+      '--shutdown-on-sigterm',
+      'force',
       ...options,
     ],
     { stdout: 'ignore', stderr: 'inherit' },

@@ -1,12 +1,7 @@
 import { describeLostPlans, lossRemedy } from '../../lib/loss-warning.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { clockWarnings, measureClock } from '../../store/clock.ts';
-import {
-  checkDurability,
-  describeRefusal,
-  listMissingReplicas,
-  listWarnings,
-} from '../../store/durability.ts';
+import { checkDurability, listMissingReplicas, listWarnings } from '../../store/durability.ts';
 import { mapRedisErrors } from '../../store/errors.ts';
 import type { Drift } from '../../store/indexing/drift.ts';
 import { type Pause, readPauses } from '../../store/indexing/pauses.ts';
@@ -15,6 +10,7 @@ import { type Rebuild, toState } from '../../store/indexing/rebuild.ts';
 import { memoryWarnings } from '../../store/memory.ts';
 import type { Durability } from '../../store/server-state.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
+import { findWriteRefusal } from '../../store/write-refusal.ts';
 import type { Context } from '../context.ts';
 
 /** `GET /v1/pipeline` */
@@ -86,7 +82,7 @@ export const getConsumers: Handlers<Context>['getConsumers'] = async (_request, 
 
 function toDurability(durability: Durability, lostPlans = 0) {
   const { evictionPolicy, isAppendOnly, fsync, replicas } = durability;
-  const refused = describeRefusal(durability);
+  const refused = findWriteRefusal(durability)?.text;
   const warnings = [
     ...(lostPlans === 0 ? [] : [`${describeLostPlans(lostPlans)} ${lossRemedy}`]),
     ...(refused === undefined ? [] : [refused]),

@@ -9,7 +9,7 @@ import { readAhead } from '../imports/read-ahead.ts';
 import { answerLines } from '../imports/window.ts';
 import { acquireSlot } from '../limits.ts';
 import { prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
-import { requireOwnStore, toAuthor } from '../writes.ts';
+import { requireOwnStore, requireUnrefusedWrites, toAuthor } from '../writes.ts';
 
 /** Redis syncs concurrent writes to disk together: 256 lines in flight are 50 % faster than 64. */
 const inFlight = { lines: 256, bytes: 2 * 1_048_576 };
@@ -20,6 +20,7 @@ const ahead = { lines: 1_000, bytes: inFlight.bytes };
 export const importPlans: Handlers<Context>['importPlans'] = async (request, context) => {
   const { body, query, headers, principal } = request;
   requireOwnStore(context);
+  await requireUnrefusedWrites(context);
   const slot = acquireSlot(context, 'imports', request);
   const reservation = context.bodies.open(ownerOf(principal));
   if (!reservation.grow(inFlight.bytes + context.bodyBytes)) {

@@ -3,7 +3,6 @@ import type { Store } from '../../store/connection.ts';
 import {
   checkDurability,
   describeReliance,
-  findEvictionRisk,
   ignoredReplicas,
   listMissingReplicas,
   listRisks,
@@ -13,6 +12,7 @@ import {
 import { memoryWarnings, readMemory } from '../../store/memory.ts';
 import type { Sentinels } from '../../store/sentinels.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
+import { findWriteRefusal } from '../../store/write-refusal.ts';
 import { type Finding, isAtLeast, type Note, toCaOption } from './finding.ts';
 
 const minVersion = [7, 0] as const;
@@ -43,13 +43,22 @@ export async function checkRedis(store: Store, url: string, caFile?: string): Pr
   const replicas = await listReplicas(store);
   const clis = [...replicas.map((replica) => toCli(primary, replica, caFile)), cli];
   const hasReplicas = replicas.length > 0 || (durability.replicas?.known ?? 0) > 0;
-  const reminder = `and correct files that redis.conf includes${hasReplicas ? ', and repeat this on any replica that is down' : ''}`;
+  // Without a file, as after a plain `docker run redis`, `CONFIG REWRITE` fails.
+  const hasFile = (await readInfo(store, 'server', 'config_file')) !== '';
+  const lasting = hasFile
+    ? 'and correct files that redis.conf includes'
+    : 'and add the same to the arguments of Redis, which has no redis.conf';
+  const reminder = `${lasting}${hasReplicas ? ', and repeat this on any replica that is down' : ''}`;
   // `CONFIG REWRITE` omits a default value, unless redis.conf already has a line for the setting. So the fix runs it
   // first to create that line. Otherwise, the next restart would take the old value from an included file again.
+  const toCommand = (each: string, text: string) =>
+    hasFile
+      ? `${each} CONFIG REWRITE; ${each} CONFIG SET ${text} && ${each} CONFIG REWRITE`
+      : `${each} CONFIG SET ${text}`;
   const setting = (text: string) =>
     durability.service !== undefined
       ? `In the ${durability.service} parameter group: ${text}`
-      : `${clis.map((each) => `${each} CONFIG REWRITE; ${each} CONFIG SET ${text} && ${each} CONFIG REWRITE`).join('\n')}    # ${reminder}`;
+      : `${clis.map((each) => toCommand(each, text)).join('\n')}    # ${reminder}`;
   const findings: (Finding | Note)[] = [];
   const add = (problem: string, fix: string) => findings.push({ part: 'redis', problem, fix });
 
@@ -58,9 +67,12 @@ export async function checkRedis(store: Store, url: string, caFile?: string): Pr
     add(`Redis is ${version}, which does not support Redis Functions.`, 'Install Redis 7.0 or newer.');
   const machineBytes = Number(await readInfo(store, 'memory', 'total_system_memory'));
   const halfOfMemory = `${Math.floor(machineBytes / 2 / 1_048_576)}mb`;
-  for (const { text, settings } of [findEvictionRisk(durability) ?? [], listRisks(durability)].flat()) {
+  for (const { text, settings } of [findWriteRefusal(durability) ?? [], listRisks(durability)].flat()) {
     const pairs = settings.map(([name, value = halfOfMemory]) => `${name} ${value}`);
-    add(text, otherFixes.get(text) ?? setting(pairs.join(' ')));
+    add(
+      text,
+      otherFixes.get(text) ?? (pairs.length > 0 ? setting(pairs.join(' ')) : `${cli} INFO persistence`),
+    );
   }
   const note = describeReliance(durability);
   if (note !== undefined) findings.push({ part: 'redis', note });
@@ -71,7 +83,8 @@ export async function checkRedis(store: Store, url: string, caFile?: string): Pr
       ? `${memoryAdvice}\n${setting('maxmemory SIZE')}`
       : `In ${durability.service}, choose a larger node type, which determines maxmemory.`;
   for (const problem of memoryWarnings(await readMemory(store))) add(problem, moreMemory);
-  if (await writesSnapshots(store)) {
+  // Until the append-only file is complete, the snapshots are all that a restart finds.
+  if (durability.isAppendOnly && !durability.isWritingFirstFile && (await writesSnapshots(store))) {
     const problem =
       'Redis also writes snapshots, and rejects all writes while one fails. The append-only file makes them unnecessary.';
     add(problem, setting('save ""'));

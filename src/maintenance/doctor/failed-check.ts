@@ -1,4 +1,5 @@
 import { toReason } from '../../lib/error-reason.ts';
+import { RefusedDatabaseError } from '../../store/refused-database.ts';
 import type { Finding } from './finding.ts';
 
 /**
@@ -17,6 +18,7 @@ export const isRefusedLogin = (error: unknown): boolean => refusedLogin.test(toR
  * @param setting the variable or option with the server's address and credentials
  */
 export function describeFailedCheck(part: Finding['part'], setting: string, error: unknown): Finding {
+  if (error instanceof RefusedDatabaseError) return { part, problem: error.message, fix: error.remedy };
   const reason = toReason(error).replace(/\.$/, '');
   if (!isRefusedLogin(error)) {
     const fix = `Start it, or check ${setting} and that user's permissions.`;
