@@ -71,7 +71,7 @@ test('an existing store refuses every kind of write, and can be read', async () 
   await readRefusal(send('DELETE', path, undefined, any));
   await readRefusal(
     send('POST', '/v1/transactions', {
-      writes: [{ action: 'create', objectId: second.objectId, plan: second }],
+      writes: [{ action: 'put', objectId: second.objectId, revision: 0, plan: second }],
     }),
   );
   await readRefusal(send('POST', '/v1/imports', second, { 'content-type': 'application/x-ndjson' }));
