@@ -7,7 +7,7 @@ import { runCommand } from '../support/command.ts';
 import { admin, readPipeline } from '../support/pipeline.ts';
 import { call, until } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
-import { freePort, startRedis } from '../support/redis.ts';
+import { freePort, runRedis, startRedis } from '../support/redis.ts';
 import { openStack } from '../support/stack.ts';
 
 /* An operator meets a Redis with its own defaults, and follows the remedies. Each test continues the one before. */
@@ -15,9 +15,12 @@ import { openStack } from '../support/stack.ts';
 const [port, volume, backups] = [freePort(), makeFolder(), makeFolder()];
 const stack = await openStack({ REDIS_URL: `redis://127.0.0.1:${port}` });
 const defaults = ['--appendonly', 'no', '--appendfsync', 'everysec'];
-const serve = (options) => startRedis(port, stack.names, ['--dir', volume, ...defaults, ...options]);
+const serve = (options) => runRedis(port, stack.names, ['--dir', volume, ...defaults, ...options]);
 let redis = await serve([]);
-atEnd(stack.stop);
+atEnd(async () => {
+  await stack.stop();
+  await redis.stop();
+});
 
 async function crashAndStart(options) {
   process.kill(redis.pid, 'SIGKILL');
