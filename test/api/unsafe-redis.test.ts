@@ -126,6 +126,6 @@ test('restore and recover write nothing to such a Redis', async () => {
   for (const ran of await Promise.all(
     commands.map((args) => runCommand(args, { ...stack.settings, REDIS_URL: empty.url })),
   ))
-    expect(ran).toMatchObject({ code: 1, errors: expect.stringContaining('--appendfsync always') });
+    expect(ran).toMatchObject({ code: 3, errors: expect.stringContaining('--appendfsync always') });
   expect(await empty.store.redis.dbsize()).toBe(0);
 });
