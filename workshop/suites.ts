@@ -20,7 +20,7 @@ import type { Tool } from './tools/tool.ts';
  *   others that use them.
  * - `machine`: the cores, because it depends on timing. It runs last.
  */
-export type Lock = 'store' | 'engines' | 'machine';
+type Lock = 'store' | 'engines' | 'machine';
 
 /** One group of checks of ./dev test. */
 export interface Suite {
@@ -99,7 +99,7 @@ export const suites: readonly Suite[] = [
   onEngines('identity', 180, { programs: ['unzip', 'curl', 'openssl'] }),
   onEngines('operations', 240, { long: true }),
   onEngines('durability', 180),
-  onEngines('upgrade', 600, { programs: ['git'] }),
+  onEngines('upgrade', 400, { programs: ['git'] }),
   onEngines('projections', 60, { lock: 'store' }),
   onEngines('api', 480, { lock: 'store', programs: ['nginx', 'curl', 'jq'] }),
   onEngines('observability', 60, { lock: 'store', programs: ['curl'] }),
@@ -116,7 +116,7 @@ export const suites: readonly Suite[] = [
     programs: ['chromium', 'git', 'jq', 'python3'],
     longTools: [newman, searchClients, catalogExample],
   }),
-  onEngines('generated-clients', 240, { lock: 'store', tools: [python, openapiGenerator], long: true }),
+  onEngines('generated-clients', 120, { lock: 'store', tools: [python, openapiGenerator], long: true }),
   onEngines('sign-in', 240, { programs: ['chromium', 'java'], tools: [keycloak] }),
   onEngines('pacts', 60, { lock: 'store' }),
   onEngines('load', 60, { lock: 'store' }),
@@ -156,7 +156,8 @@ export const suites: readonly Suite[] = [
   tests('first-run', 400, ['test/first-run'], { tools: [debian12, debian13], long: true }),
   // It runs its own Docker Engine, whose images have the same Elasticsearch as the instances.
   tests('containers', 2_000, ['test/containers'], {
-    tools: [engines, containers, python],
+    tools: [engines, containers, kubernetes, python],
+    needsMicromamba: true,
     lock: 'machine',
     long: true,
   }),

@@ -1,6 +1,12 @@
 // This is the command's only direct import from the server's handlers. A dry run and `publish` need it to refuse
 // exactly the lines that the API refuses.
-import { type BriefLine, completeLine, readLine } from '../../src/handlers/imports/read-line.ts';
+import {
+  type BriefLine,
+  completeLine,
+  readLine,
+  refuseMistakes,
+  type WholeLine,
+} from '../../src/handlers/imports/read-line.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { explain } from './failures.ts';
 import { maxLineBytes } from './sender.ts';
@@ -16,21 +22,30 @@ export interface Supplier {
   findOrg(): Promise<string>;
 }
 
-/** Validates a line locally, with the API's default size limit. A brief plan is completed as a new one of `org`. */
-export function acceptLine(bytes: Uint8Array | undefined, isStrict: boolean, org?: string) {
-  const read = readLine(bytes, maxPlanBytes, isStrict);
-  const terms = { org, maxBytes: maxPlanBytes, strict: isStrict };
-  return 'brief' in read ? completeLine(read.brief, undefined, terms) : read;
+/** Validates a line locally, with the API's default size limit, as a new plan. A brief plan is completed as one of `org`. */
+export function acceptLine(bytes: Uint8Array | undefined, org?: string): WholeLine {
+  const given = readLine(bytes, maxPlanBytes);
+  const read =
+    'brief' in given ? completeLine(given.brief, undefined, { org, maxBytes: maxPlanBytes }) : given;
+  if ('refused' in read || !read.document.hasMistakes) return read;
+  const refused = refuseMistakes(JSON.parse(read.document.body), undefined);
+  return refused === undefined ? read : { refused };
+}
+
+/** Returns why the API refuses to write a plan over the `stored` one, if that adds a mistake such as an unknown state. */
+export function explainMistakes(plan: Plan, stored: Plan | undefined): string | undefined {
+  const refused = refuseMistakes(plan, stored);
+  return refused && explain(refused.body);
 }
 
 /**
- * Reads a line as the API does. A line that deletes a plan has no `plan`.
+ * Reads a line as the API does, apart from `explainMistakes`. A line that deletes a plan has no `plan`.
  *
  * @param supplier not needed if the line's plan is whole
  */
-export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Supplier, isStrict = false) {
-  const given = readLine(bytes, maxLineBytes, isStrict);
-  const read = 'brief' in given ? await complete(given.brief, supplier, isStrict) : given;
+export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Supplier) {
+  const given = readLine(bytes, maxLineBytes);
+  const read = 'brief' in given ? await complete(given.brief, supplier) : given;
   if ('refused' in read) return { problem: explain(read.refused.body) };
   const { plan: objectId, base, body, objects } = read.document;
   // The cast is safe, because `readLine` has validated the body.
@@ -42,12 +57,8 @@ export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Sup
   };
 }
 
-async function complete(brief: BriefLine, supplier: Supplier | undefined, strict: boolean) {
+async function complete(brief: BriefLine, supplier: Supplier | undefined) {
   const stored = await supplier?.readStored(brief.plan);
   const org = brief.org || stored?._org || (await supplier?.findOrg());
-  return completeLine(brief, stored && { body: JSON.stringify(stored) }, {
-    org,
-    maxBytes: maxLineBytes,
-    strict,
-  });
+  return completeLine(brief, stored && { body: JSON.stringify(stored) }, { org, maxBytes: maxLineBytes });
 }

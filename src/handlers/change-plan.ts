@@ -9,6 +9,7 @@ import { commit } from '../store/commit.ts';
 import { readPlan } from '../store/reads.ts';
 import type { StoredPlan } from '../store/stored-plan.ts';
 import { type Context, toCaller } from './context.ts';
+import { omitKnownMistakes } from './new-mistakes.ts';
 import { isLongerThan, type PlanDocument, toDocument, treeFaults, withoutMove } from './plan-document.ts';
 import { hasBody, parsePreferences, waitUntilSearchable } from './preferences.ts';
 import { foreignOrg, notFound, objectOwned, orgChanged, preconditionFailed } from './problems.ts';
@@ -33,10 +34,7 @@ interface Change<Name extends Operation> {
   /**
    * Returns the new plan, prepared for the commit, or why it is refused. `current` is undefined if there is no plan.
    */
-  readonly apply: (
-    current: StoredPlan | undefined,
-    strict: boolean,
-  ) => PlanDocument | { readonly refused: Refused<Name> };
+  readonly apply: (current: StoredPlan | undefined) => PlanDocument | { readonly refused: Refused<Name> };
 }
 
 /**
@@ -58,7 +56,7 @@ export async function changePlan<Name extends Operation>(
   using reservation = context.bodies.open(ownerOf(principal));
   for (;;) {
     const current = await readPlan(context.store, caller, plan);
-    const result = apply(current, preferences.strict);
+    const result = apply(current);
     const document = 'refused' in result ? undefined : result;
     reservation.release();
     holdPlans(reservation, heldBytes + (current?.body.length ?? 0) + (document?.body.length ?? 0));
@@ -140,25 +138,26 @@ export const tooContended = (): Failure =>
 type Result = PlanDocument | { readonly refused: ReturnType<typeof invalidResult> };
 
 /** The plan that was changed. */
+type Earlier = readonly (string | undefined)[];
 type Before = Pick<StoredPlan, 'plan' | 'org'>;
 
 /**
  * Prepares a changed plan for the commit, or returns why it is invalid. The result must be a whole plan.
  *
- * @param strict whether to refuse what is probably a mistake, too
+ * @param earlier the bodies from which the result was made. It may keep their mistakes, such as an unknown state
  */
-export function toResult(result: JsonValue, before: Before, maxBytes: number, strict: boolean): Result {
+export function toResult(result: JsonValue, before: Before, maxBytes: number, earlier: Earlier): Result {
   const faults = checkPlan(result);
   if (faults.length > 0) return refuseResult(result, before, [...faults, ...treeFaults(result)]);
   // `checkPlan` has accepted the result as a plan.
-  return prepareResult(result as unknown as Plan, before, maxBytes, strict);
+  return prepareResult(result as unknown as Plan, before, maxBytes, earlier);
 }
 
 /** Like `toResult`, for a result that the schema accepts. */
-export function prepareResult(plan: Plan, before: Before, maxBytes: number, strict: boolean): Result {
-  const document = toDocument(plan, strict);
+export function prepareResult(plan: Plan, before: Before, maxBytes: number, earlier: Earlier): Result {
+  const document = toDocument(plan);
   const faults = plan.objectId === before.plan ? [] : [{ pointer: '/objectId', detail: 'cannot be changed' }];
-  faults.push(...document.faults);
+  faults.push(...document.faults, ...omitKnownMistakes(plan, earlier));
   // The result has the same size limit as a request body. Otherwise, a client could not PUT a plan that it has read.
   if (isLongerThan(maxBytes, document.body))
     faults.push({ pointer: '', detail: `must be at most ${maxBytes} bytes in canonical form (RFC 8785)` });

@@ -1,5 +1,6 @@
 import { type JsonMessages, parseJson } from '../../lib/json/parse.ts';
-import type { PlanInput } from '../../plan/types.ts';
+import { findMistakes } from '../../plan/mistakes.ts';
+import type { Plan, PlanInput } from '../../plan/types.ts';
 import { encodeFacts } from '../../revision-facts.ts';
 import { problem } from '../../routes/answer.ts';
 import type { components } from '../../routes/generated/types.ts';
@@ -13,6 +14,7 @@ import {
 import type { StoredPlan } from '../../store/stored-plan.ts';
 import { isBrief, prepareInput, type WriteTerms } from '../complete-plan.ts';
 import { type PlanDocument, treeFaults } from '../plan-document.ts';
+import { invalidTree } from '../problems.ts';
 
 type Failed = Extract<components['schemas']['ImportLine'], { problem: unknown }>;
 
@@ -31,6 +33,8 @@ export type LineDocument = Pick<PlanDocument, 'org' | 'objects' | 'body'> & {
   /** The revision that the line is based on; `0` if the plan must be new, and undefined if the line does not say. */
   readonly base: string | undefined;
   readonly facts?: string | undefined;
+  /** Whether the plan has a mistake, such as an unknown state. It is refused unless the stored plan has that, too. */
+  readonly hasMistakes?: boolean;
 };
 
 /**
@@ -59,7 +63,6 @@ const jsonMessages: JsonMessages = {
 export function readLine(
   bytes: Uint8Array | undefined,
   maxBytes: number,
-  strict = false,
 ): WholeLine | { readonly brief: BriefLine } {
   if (bytes === undefined)
     return { refused: problem('body-too-large', { detail: `The line exceeds ${maxBytes} bytes.` }) };
@@ -79,9 +82,20 @@ export function readLine(
   // `checkPlanInput` has accepted the value.
   const input = tree as PlanInput;
   const base = revision === undefined ? undefined : String(revision);
-  const line = { plan: input.objectId, base, facts: toFacts(marks) };
+  const line = {
+    plan: input.objectId,
+    base,
+    facts: toFacts(marks),
+    hasMistakes: findMistakes(input).length > 0,
+  };
   if (isBrief(input)) return { brief: { ...line, org: input._org ?? '', input: JSON.stringify(input) } };
-  return toWholeLine(line, input, undefined, { org: undefined, maxBytes, strict });
+  return toWholeLine(line, input, undefined, { org: undefined, maxBytes });
+}
+
+/** Returns why a line is rejected if its plan has a mistake that the `stored` plan lacks. */
+export function refuseMistakes(plan: Plan, stored: Plan | undefined): Refused | undefined {
+  const mistakes = findMistakes(plan, stored === undefined ? [] : [stored]);
+  return mistakes.length === 0 ? undefined : invalidTree(mistakes);
 }
 
 /** Supplies what a line leaves out, from the plan that it replaces if there is one. */
@@ -94,7 +108,7 @@ export function completeLine(
 }
 
 function toWholeLine(
-  line: Pick<LineDocument, 'plan' | 'base' | 'facts'>,
+  line: Pick<LineDocument, 'plan' | 'base' | 'facts' | 'hasMistakes'>,
   ...input: Parameters<typeof prepareInput>
 ): WholeLine {
   const prepared = prepareInput(...input);

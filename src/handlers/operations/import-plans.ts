@@ -8,8 +8,8 @@ import { LineWriter } from '../imports/line-writer.ts';
 import { readAhead } from '../imports/read-ahead.ts';
 import { answerLines } from '../imports/window.ts';
 import { acquireSlot } from '../limits.ts';
-import { parsePreferences, prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
-import { requireOwnStore, toAuthor } from '../writes.ts';
+import { prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
+import { requireOwnStore, requireUnrefusedWrites, toAuthor } from '../writes.ts';
 
 /** Redis syncs concurrent writes to disk together: 256 lines in flight are 50 % faster than 64. */
 const inFlight = { lines: 256, bytes: 2 * 1_048_576 };
@@ -20,6 +20,7 @@ const ahead = { lines: 1_000, bytes: inFlight.bytes };
 export const importPlans: Handlers<Context>['importPlans'] = async (request, context) => {
   const { body, query, headers, principal } = request;
   requireOwnStore(context);
+  await requireUnrefusedWrites(context);
   const slot = acquireSlot(context, 'imports', request);
   const reservation = context.bodies.open(ownerOf(principal));
   if (!reservation.grow(inFlight.bytes + context.bodyBytes)) {
@@ -28,14 +29,12 @@ export const importPlans: Handlers<Context>['importPlans'] = async (request, con
     throw new Failure('unavailable', detail, { retryAfterS: 1 });
   }
   const incoming = new Body(body.getReader(), context.bodyBytes, context.streamIdleMs, context.closing);
-  const { strict } = parsePreferences(headers.prefer);
   const countsRemovedCustom = prefersRemovedCustom(headers.prefer);
   const writer = new LineWriter({
     context,
     principal,
     author: toAuthor(context, request),
     existing: query.existing,
-    strict,
     countsRemovedCustom,
     isIdle: () => incoming.cut === 'idle',
   });
@@ -70,7 +69,6 @@ export const importPlans: Handlers<Context>['importPlans'] = async (request, con
     query.hasToken ? writer.token : undefined,
   );
   const applied = [
-    ...(strict ? ['handling=strict'] : []),
     ...(readsAhead ? ['read-ahead'] : []),
     ...(countsRemovedCustom ? ['count-removed-custom'] : []),
   ].join(', ');
