@@ -102,7 +102,9 @@ describe('a rejected plan', () => {
     expect(errors?.[0]).toEqual({ pointer: '/linkedPlanServices/2', detail });
     expect((await patch('application/merge-patch+json', lists)).detail).toContain('as application/json');
     const unnamed = await patch('application/json', { benefits: [{ code: 'specialist', copay: 45 }] });
-    expect(unnamed.errors?.[0]?.detail).toBe('is treated as new, because it has no objectId');
+    expect(unnamed.errors?.[0]?.detail).toBe(
+      'is treated as new, because it has no objectId, and no stored object has its code or name',
+    );
     for (const type of ['application/json', 'application/merge-patch+json'])
       expect((await patch(type, plan.linkedPlanServices[0])).detail).toEndWith(
         '{"linkedPlanServices":[{…}]}.',

@@ -27,6 +27,12 @@ const riders = [
         objectId: { $ref: '#/components/schemas/ObjectId' }
         objectType: { type: string, const: rider, x-index: { type: keyword } }
         monthlyFee: { $ref: '#/components/schemas/Amount' }
+    RiderInput:
+      type: object
+      description: A \`Rider\` as you write it.
+      additionalProperties: false
+      required: [monthlyFee]
+      x-index-input: { of: Rider }
 `,
 ] as const;
 

@@ -150,6 +150,20 @@ test('the new child is written, patched, and read by its ID', async () => {
   expect(await readObject(rider.objectId)).toEqual({ ...rider, monthlyFee: 15 });
 });
 
+test('the new child needs neither an ID nor a type, and keeps its ID when it is sent again', async () => {
+  const plan = { ...planNumber(unique()), riders: [{ monthlyFee: 7 }] };
+  const ownPath = `/v1/plans/${plan.objectId}`;
+  const created = await call('POST', '/v1/plans', { base, body: plan });
+  expect((await created.json()).riders).toEqual([
+    { ...rider, objectId: `${plan.objectId}:rider`, monthlyFee: 7 },
+  ]);
+  for (const method of ['PUT', 'PATCH']) {
+    const again = await call(method, ownPath, { base, body: plan, headers });
+    expect(again.headers.get('etag')).toBe(created.headers.get('etag'));
+  }
+  await call('DELETE', ownPath, { base, headers: { ...headers, prefer: 'wait=30' } });
+});
+
 test('the new child finds its plan, and is a hit only if a search asks for it', async () => {
   await untilSearchable(own.objectId);
   expect(await findByFee(15)).toEqual([own.objectId]);
