@@ -109,6 +109,16 @@ const refusals: readonly (readonly [error: string, from: string, to: string])[] 
   ['kinds in x-index-names', 'types: [keyword, date]', 'kinds: [keyword]'],
   ['child in x-index-relations', 'x-index-relations: children', 'x-index-relations: child'],
   ['patch in x-index-form', 'x-index-form: merge-patch', 'x-index-form: patch'],
+  [
+    'no schema ChapterInput',
+    '    Chapter:\n',
+    '    BookInput:\n      type: object\n      x-index-input: { of: Book }\n    Chapter:\n',
+  ],
+  [
+    'x-index-input of Page',
+    '    Chapter:\n',
+    '    PageInput:\n      type: object\n      x-index-input: { of: Page }\n    Chapter:\n',
+  ],
   ['keywords in x-index-properties', 'keyword: Isbn }', 'keywords: Isbn }'],
 ];
 

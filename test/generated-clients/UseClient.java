@@ -1,3 +1,4 @@
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,6 +19,10 @@ class UseClient {
 
   static String header(ApiResponse<?> response, String name) {
     return response.getHeaders().get(name).get(0);
+  }
+
+  static PlanInput toInput(Plan plan) throws IOException {
+    return PlanInput.fromJson(plan.toJson());
   }
 
   interface Call {
@@ -41,12 +46,12 @@ class UseClient {
     Plan plan = Plan.fromJson(System.getenv("PLAN"));
     String id = plan.getObjectId();
 
-    check(plans.createPlan(plan).isDryRun(true).execute().equals(plan), "a dry run");
-    var created = plans.createPlan(plan).idempotencyKey(UUID.randomUUID().toString()).executeWithHttpInfo();
+    check(plans.createPlan(toInput(plan)).isDryRun(true).execute().equals(plan), "a dry run");
+    var created = plans.createPlan(toInput(plan)).idempotencyKey(UUID.randomUUID().toString()).executeWithHttpInfo();
     check(created.getData().equals(plan), created.getData());
     check(plans.getPlan(id).changeToken(header(created, "change-token")).execute().equals(plan), "getPlan");
     plan.setPlanName("Replaced");
-    var replaced = plans.replacePlan(id, plan).ifMatch(header(created, "etag")).executeWithHttpInfo();
+    var replaced = plans.replacePlan(id, toInput(plan)).ifMatch(header(created, "etag")).executeWithHttpInfo();
     String etag = header(replaced, "etag");
     var patched = plans.patchPlan(etag, id, Map.of("planName", "Patched")).prefer("wait=30").executeWithHttpInfo();
     check(patched.getData().getPlanName().equals("Patched"), patched.getData());
@@ -127,7 +132,7 @@ class UseClient {
 
     Plan undone = plans.undoRevision(id, revision).ifMatch(header(patched, "etag")).execute();
     check(undone.getPlanName().equals("Replaced"), undone);
-    var write = new TransactionWrite().action(TransactionWrite.ActionEnum.PUT).objectId(id).plan(patched.getData());
+    var write = new TransactionWrite().action(TransactionWrite.ActionEnum.PUT).objectId(id).plan(toInput(patched.getData()));
     write.setRevision(plans.getIndexing(id).execute().getCommitted());
     String changeSet = plans.createTransaction(new Transaction().writes(List.of(write))).execute().getChangeSet();
     check(plans.listAllRevisions().changeSet(changeSet).execute().getItems().size() == 1, "listAllRevisions");

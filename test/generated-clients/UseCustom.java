@@ -1,9 +1,9 @@
 import java.util.List;
 import org.openapitools.client.ApiClient;
 import org.openapitools.client.api.PlansApi;
-import org.openapitools.client.model.Plan;
+import org.openapitools.client.model.*;
 
-/** Reads a plan with the generated client, adds a custom field, and writes the plan back. */
+/** Reads a plan with the generated client, adds a custom field, and writes the plan back. The test inserts that step. */
 class UseCustom {
   public static void main(String[] arguments) throws Exception {
     ApiClient client = new ApiClient();
@@ -11,8 +11,10 @@ class UseCustom {
     client.setAccessToken(System.getenv("TOKEN"));
     PlansApi plans = new PlansApi(client);
     String id = System.getenv("PLAN_ID");
-    Plan plan = plans.getPlan(id).execute();
+    var read = plans.getPlan(id).executeWithHttpInfo();
+    Plan plan = read.getData();
+    String etag = read.getHeaders().get("etag").get(0);
     plan.putCustomItem("added", List.of("text", 3, 0.1, true));
-    plans.replacePlan(id, plan).ifMatch("*").execute();
+    // WRITE BACK
   }
 }

@@ -1,11 +1,13 @@
 import { expect, test } from 'bun:test';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { runCommand } from '../../local/run-command.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { everyKind } from '../support/custom.ts';
 import { api, call, instance, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
+import { readProgram } from '../tutorial/examples.ts';
+import { releases } from '../upgrade/releases.ts';
 
 const tools = process.env['OPENAPI_GENERATOR'];
 if (tools === undefined)
@@ -27,18 +29,22 @@ const ofTypescript = ['--ignoreConfig', '--types', 'bun', '--target', 'ESNext', 
 const clients = {
   java: [
     'useSingleRequestParameter=true,containerDefaultToNull=true',
-    [...javac, '-d', 'classes', program, '$(find src/main -name "*.java")'],
+    [...javac, '-d', 'classes', '$(find src/main -name "*.java")'],
   ],
   go: ['enumClassPrefix=true', ['cp', resolve('workshop/tools/openapi-generator/go.*'), '. && go build .']],
   'typescript-fetch': ['', [...tsc, ...ofTypescript, 'index.ts']],
 } as const;
 
-test.each(Object.entries(clients))('a client in %s compiles', async (language, [options, compile]) => {
-  const folder = join(top, language);
-  const generate = `java -jar ${generator} generate -i openapi.yaml -g ${language} -o ${folder}`;
+async function build(language: keyof typeof clients, contract: string, folder: string): Promise<void> {
+  const [options, compile] = clients[language];
+  const generate = `java -jar ${generator} generate -i ${contract} -g ${language} -o ${folder}`;
   await runCommand([...generate.split(' '), `--additional-properties=${options}`], {});
   await runCommand(['sh', '-c', compile.join(' ')], { cwd: folder, env: goSettings });
-});
+}
+
+test.each(Object.keys(clients))('a client in %s compiles', (language) =>
+  build(language, 'openapi.yaml', join(top, language)),
+);
 
 test('the client in Java calls every operation', async () => {
   const env = {
@@ -46,25 +52,57 @@ test('the client in Java calls every operation', async () => {
     TOKEN: await token({ scope: 'plans:read plans:write plans:admin' }),
     PLAN: JSON.stringify(planNumber(unique())),
   };
-  const command = ['java', '-cp', `${libraries}${delimiter}${join(top, 'java/classes')}`, 'UseClient'];
+  const command = ['java', '-cp', `${libraries}${delimiter}${join(top, 'java/classes')}`, program];
   expect(await runCommand(command, { env })).toBe('every operation works\n');
 });
 
-test.each([
-  [
-    'java',
-    ['java', '-cp', `${libraries}${delimiter}classes`, resolve('test/generated-clients/UseCustom.java')],
-  ],
-  ['go', ['go', 'run', resolve('test/generated-clients/use_custom.go')]],
-])('the client in %s reads and writes every kind of custom value', async (language, command) => {
+/** By language: a program with a place for writing a plan back, the command that runs it, and that step for a contract without `PlanInput`. */
+const writers = {
+  java: {
+    file: 'UseCustom.java',
+    command: ['java', '-cp', `${libraries}${delimiter}classes`],
+    withPlan: 'plans.replacePlan(id, plan).ifMatch(etag).execute();',
+  },
+  go: {
+    file: 'use_custom.go',
+    command: ['go', 'run'],
+    withPlan: '_, _, err = plans.ReplacePlan(ctx, id).IfMatch(etag).Plan(*plan).Execute()',
+  },
+};
+
+test.each(Object.keys(writers))(
+  "the client in %s writes a plan back by the manual's recipe, with every kind of custom value",
+  (language) => {
+    const recipe = readProgram(readFileSync('docs/store/api.md', 'utf8'), language).program;
+    return expectWriteBack(language, join(top, language), recipe);
+  },
+);
+
+test.each(Object.keys(writers))(
+  "a client in %s that is generated from the last release's contract still writes a plan back",
+  async (language) => {
+    const folder = join(top, `released-${language}`);
+    await build(language, `contracts/released/${releases.at(-1).commit}.yaml`, folder);
+    await expectWriteBack(language, folder, writers[language].withPlan);
+  },
+);
+
+/** @param folder where the compiled client is */
+async function expectWriteBack(language: keyof typeof writers, folder: string, step: string): Promise<void> {
+  const { file, command } = writers[language];
+  const source = join(makeFolder(), file);
+  writeFileSync(
+    source,
+    readFileSync(`test/generated-clients/${file}`, 'utf8').replace('// WRITE BACK', step),
+  );
   const plan = { ...planNumber(unique()), custom: everyKind };
   Object.assign(plan.linkedPlanServices[0], { custom: everyKind });
   const path = `/v1/plans/${plan.objectId}`;
   await call('POST', '/v1/plans', { body: plan });
   atEnd(() => call('DELETE', path, { headers: { 'if-match': '*' } }));
   const env = { ...goSettings, API_URL: api, TOKEN: await token(), PLAN_ID: plan.objectId };
-  await runCommand(command, { cwd: join(top, language), env });
+  await runCommand([...command, source], { cwd: folder, env });
   const { custom, linkedPlanServices } = await (await call('GET', path)).json();
   expect(custom).toEqual({ ...everyKind, added: ['text', 3, 0.1, true] });
   expect(linkedPlanServices.map((service) => service.custom)).toEqual([everyKind, undefined]);
-});
+}

@@ -46,7 +46,7 @@ test.each(released)(
   },
 );
 
-test("the manual's recipe gives a client that creates, patches, exports, and runs the eight queries", async () => {
+test("the manual's recipe gives a client that creates, patches, writes back, exports, and runs the eight queries", async () => {
   const page = readFileSync('docs/store/api.md', 'utf8');
   const cwd = makeFolder();
   const org = `${unique()}.example`;
@@ -67,5 +67,5 @@ test("the manual's recipe gives a client that creates, patches, exports, and run
   const { objectId } = sample.plan;
   const example = readProgram(page, 'python').program.replaceAll('example.com:cedar', objectId);
   const printed = await runCommand([`${tools}/python`, '-c', example], { env });
-  expect(printed).toBe(`Cedar Choice Plus\n${objectId}\n`);
+  expect(printed).toBe(`Cedar Choice Plus\nForest Health\n${objectId}\n`);
 });

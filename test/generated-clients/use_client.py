@@ -4,7 +4,7 @@ import json
 import os
 from http import HTTPStatus
 
-from planbase_client import AuthenticatedClient
+from planbase_client import AuthenticatedClient, models
 from planbase_client.api.plans import create_plan, delete_plan, get_plan
 from planbase_client.api.search import search_plans
 from planbase_client.models import Plan, Problem, SearchRequest, SearchResult
@@ -17,8 +17,10 @@ def check(condition, response):
 
 client = AuthenticatedClient(os.environ["API_URL"], os.environ["TOKEN"], raise_on_unexpected_status=True)
 plan = Plan.from_dict(json.loads(os.environ["PLAN"]))
+# In a contract without PlanInput, requests have the same schema as responses.
+body = getattr(models, "PlanInput", Plan).from_dict(plan.to_dict())
 with client:
-    created = create_plan.sync_detailed(client=client, body=plan)
+    created = create_plan.sync_detailed(client=client, body=body)
     check(created.status_code == HTTPStatus.CREATED and created.parsed == plan, created)
     etag = created.headers["ETag"]
 
