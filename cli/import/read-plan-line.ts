@@ -1,5 +1,6 @@
 // This is the command's only direct import from the server's handlers. A dry run and `publish` need it to refuse
 // exactly the lines that the API refuses.
+import { withoutStaleTexts } from '../../insurance/rules/care/stale-texts.ts';
 import { type BriefLine, completeLine, readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { explain } from './failures.ts';
@@ -7,6 +8,13 @@ import { maxLineBytes } from './sender.ts';
 
 /** The default of `BODY_BYTES`. */
 const maxPlanBytes = 1_048_576;
+
+const toTerms = (org: string | undefined, maxBytes: number, strict: boolean) => ({
+  org,
+  maxBytes,
+  strict,
+  tidy: withoutStaleTexts,
+});
 
 /** Finds what a brief plan leaves out. */
 export interface Supplier {
@@ -18,8 +26,8 @@ export interface Supplier {
 
 /** Validates a line locally, with the API's default size limit. A brief plan is completed as a new one of `org`. */
 export function acceptLine(bytes: Uint8Array | undefined, isStrict: boolean, org?: string) {
-  const read = readLine(bytes, maxPlanBytes, isStrict);
-  const terms = { org, maxBytes: maxPlanBytes, strict: isStrict };
+  const terms = toTerms(org, maxPlanBytes, isStrict);
+  const read = readLine(bytes, terms);
   return 'brief' in read ? completeLine(read.brief, undefined, terms) : read;
 }
 
@@ -29,7 +37,7 @@ export function acceptLine(bytes: Uint8Array | undefined, isStrict: boolean, org
  * @param supplier not needed if the line's plan is whole
  */
 export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Supplier, isStrict = false) {
-  const given = readLine(bytes, maxLineBytes, isStrict);
+  const given = readLine(bytes, toTerms(undefined, maxLineBytes, isStrict));
   const read = 'brief' in given ? await complete(given.brief, supplier, isStrict) : given;
   if ('refused' in read) return { problem: explain(read.refused.body) };
   const { plan: objectId, base, body, objects } = read.document;
@@ -45,9 +53,5 @@ export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Sup
 async function complete(brief: BriefLine, supplier: Supplier | undefined, strict: boolean) {
   const stored = await supplier?.readStored(brief.plan);
   const org = brief.org || stored?._org || (await supplier?.findOrg());
-  return completeLine(brief, stored && { body: JSON.stringify(stored) }, {
-    org,
-    maxBytes: maxLineBytes,
-    strict,
-  });
+  return completeLine(brief, stored && { body: JSON.stringify(stored) }, toTerms(org, maxLineBytes, strict));
 }

@@ -12,6 +12,7 @@ import {
 } from '../../insurance/plan-files/declarations.ts';
 import { areOutdatedByEdits } from '../../insurance/plan-files/declare.ts';
 import { readSources } from '../../insurance/plan-files/sources.ts';
+import { withoutStaleTexts } from '../../insurance/rules/care/stale-texts.ts';
 import { parseObjectId } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Declarer } from './declarer.ts';
@@ -63,7 +64,7 @@ export function readChange(bytes: Uint8Array | undefined): Change | undefined {
       readonly revision?: number;
       readonly delete?: string;
     };
-    const plan = line.delete === undefined ? (line.plan ?? line) : undefined;
+    const plan = line.delete === undefined ? withoutStaleTexts(line.plan ?? line) : undefined;
     const objectId = line.delete ?? plan?.objectId ?? '';
     // The ID of a CMS plan names its market, even if the line deletes the plan or moves it elsewhere.
     const { org, id = '', planYear } = parseObjectId(objectId) ?? {};

@@ -30,7 +30,9 @@ export interface Insurance {
 /** Insurance rules for writes. They also apply with `INSURANCE=off`, so that a write stores the same either way. */
 export interface WriteRules {
   readonly patchRates: PatchRates;
-  /** Removes from `after` each benefit's `text`, such as "$20 copay", that still states an old price. */
+  /** Returns a plan without each `text`, such as "$20 copay", that reads as another price than the fields beside it. */
+  readonly withoutStaleTexts: (plan: Plan) => Plan;
+  /** For a patch. Removes such texts from `after`, and also those whose amounts have changed without them. */
   dropOutdatedTexts(before: Plan, after: Plan): void;
   /**
    * Lists the markets (a state and plan year) that a write moves a plan into or out of. Losing a county also counts as
@@ -58,7 +60,7 @@ export type InsuranceOperation =
   | 'getDrugNames'
   | 'replaceDrugNames';
 
-/** Dependencies of lists, patches, and transactions. The store's other handlers need only `Context`. */
+/** Dependencies of lists, and of the writes that take a plan or a patch. The store's other handlers need only `Context`. */
 export interface InsuredContext extends Context {
   readonly insurance: Insurance;
 }

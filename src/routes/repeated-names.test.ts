@@ -31,7 +31,7 @@ test.each([
 });
 
 test('a line of an import is 400 if a name occurs twice in an object', () => {
-  expect(readLine(new TextEncoder().encode(repeated), 10_000)).toMatchObject({
+  expect(readLine(new TextEncoder().encode(repeated), { maxBytes: 10_000 })).toMatchObject({
     refused: { status: 400, body: { detail: expect.stringMatching(/at column \d+, a property name/) } },
   });
 });

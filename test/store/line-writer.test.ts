@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { writeRules } from '../../insurance/handlers/writes/rules.ts';
 import { type ImportOptions, LineWriter } from '../../src/handlers/imports/line-writer.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { planNumber } from '../support/plans.ts';
@@ -22,6 +23,7 @@ function startImport(into = store) {
       commitDeadlineMs: 5_000,
       identity: {},
       counts: { importLine() {} },
+      insurance: { writeRules },
     },
     principal: state.principal,
     author: { caller: everyone, actor: '', trace: '' },

@@ -7,10 +7,17 @@ import { readDeclaration } from '../../../src/store/markets.ts';
 import { mayRead } from '../../../src/store/reads.ts';
 import type { OptionalPlans } from '../../../src/store/transaction.ts';
 import { dropOutdatedTexts } from '../../rules/care/outdated-texts.ts';
+import { withoutStaleTexts } from '../../rules/care/stale-texts.ts';
 import { listMarketMoves, listNewlyOptional } from '../../rules/rating/market-moves.ts';
 import { patchRates } from './patch-rates.ts';
 
-export const writeRules: WriteRules = { patchRates, dropOutdatedTexts, listMarketMoves, findOptionalPlans };
+export const writeRules: WriteRules = {
+  patchRates,
+  withoutStaleTexts,
+  dropOutdatedTexts,
+  listMarketMoves,
+  findOptionalPlans,
+};
 
 async function findOptionalPlans(
   store: Store,

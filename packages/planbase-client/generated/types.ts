@@ -6660,7 +6660,7 @@ export interface components {
          * @example The insurer corrected its rates
          */
         ChangeReason: components["schemas"]["HeaderText"];
-        /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+        /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
         ChangeSet: components["schemas"]["ChangeSetId"];
         /** @description Whether `statedByClient` includes `changeSet`. */
         HasChangeSets: boolean;
@@ -6951,7 +6951,7 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
-                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];
@@ -8549,7 +8549,7 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
-                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];
@@ -8682,7 +8682,7 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
-                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];
@@ -8756,7 +8756,7 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
-                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];
@@ -9000,7 +9000,7 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
-                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];
@@ -9202,7 +9202,7 @@ export interface operations {
                  * @example The insurer corrected its rates
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
-                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /**
                  * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
@@ -10189,7 +10189,7 @@ export interface operations {
     importPlans: {
         parameters: {
             query?: {
-                /** @description What to do when a plan differs from the stored one: `keep` the stored plan and return 409 for the line, or `replace` it. */
+                /** @description What to do when a plan differs from the stored one: `keep` the stored plan and return 409 for the line, or `replace` it. With `keep`, a line is `unchanged` even if the stored plan also has a benefit's `text` that a write would drop, or a copay of its own that only repeats the highest of its benefits. */
                 existing?: "keep" | "replace";
                 /** @description Whether the response ends with an `ImportToken`, even if the import ends early. If that line is missing, the connection was lost. */
                 hasToken?: boolean;
@@ -10210,7 +10210,7 @@ export interface operations {
                  * @example handling=strict
                  */
                 Prefer?: string;
-                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];

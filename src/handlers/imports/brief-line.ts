@@ -1,6 +1,7 @@
 /** Decides how an import writes a line that leaves something out, so that it never stores outdated values. */
 import type { StoredPlan } from '../../store/stored-plan.ts';
 import type { WriteTerms } from '../complete-plan.ts';
+import { agreesWithStored } from './kept-plan.ts';
 import { type BriefLine, completeLine, type WholeLine } from './read-line.ts';
 
 /** Whether to keep or replace an existing plan that differs. */
@@ -25,6 +26,9 @@ export function toConditionalLine(
   const mayReplace = existing === 'replace' && (brief.base ?? stored.revision) === stored.revision;
   if ('refused' in line || mayReplace || line.document.body === stored.body)
     return { ...line, existing: 'replace' };
+  // Redis keeps the plan, and the line is then found to agree with it.
+  if (existing === 'keep' && agreesWithStored(line.document.body, stored.body, terms))
+    return { ...line, existing };
   // The line must not replace this plan. Redis refuses it for the same reason as a whole line.
   return asNew();
 }

@@ -58,11 +58,10 @@ const jsonMessages: JsonMessages = {
 /** Returns the plan of a line, or why the line is rejected. A brief line still needs `completeLine`. */
 export function readLine(
   bytes: Uint8Array | undefined,
-  maxBytes: number,
-  strict = false,
+  terms: WriteTerms,
 ): WholeLine | { readonly brief: BriefLine } {
   if (bytes === undefined)
-    return { refused: problem('body-too-large', { detail: `The line exceeds ${maxBytes} bytes.` }) };
+    return { refused: problem('body-too-large', { detail: `The line exceeds ${terms.maxBytes} bytes.` }) };
   const parsed = parseJson(bytes, jsonMessages);
   if ('detail' in parsed) return { refused: problem('malformed-body', { detail: parsed.detail }) };
   const { value } = parsed;
@@ -81,7 +80,7 @@ export function readLine(
   const base = revision === undefined ? undefined : String(revision);
   const line = { plan: input.objectId, base, facts: toFacts(marks) };
   if (isBrief(input)) return { brief: { ...line, org: input._org ?? '', input: JSON.stringify(input) } };
-  return toWholeLine(line, input, undefined, { org: undefined, maxBytes, strict });
+  return toWholeLine(line, input, undefined, terms);
 }
 
 /** Supplies what a line leaves out, from the plan that it replaces if there is one. */

@@ -2,13 +2,13 @@ import { Failure } from '../../lib/failure.ts';
 import { disconnected } from '../../lib/in-turns.ts';
 import { ownerOf } from '../../limits/shared-limit.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
-import type { Context } from '../context.ts';
 import { Body } from '../imports/body.ts';
 import { LineWriter } from '../imports/line-writer.ts';
 import { readAhead } from '../imports/read-ahead.ts';
 import { answerLines } from '../imports/window.ts';
 import { acquireSlot } from '../limits.ts';
 import { parsePreferences, prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
+import type { InsuredContext } from '../seam.ts';
 import { requireOwnStore, toAuthor } from '../writes.ts';
 
 /** Redis syncs concurrent writes to disk together: 256 lines in flight are 50 % faster than 64. */
@@ -17,7 +17,7 @@ const inFlight = { lines: 256, bytes: 2 * 1_048_576 };
 const ahead = { lines: 1_000, bytes: inFlight.bytes };
 
 /** `POST /v1/imports` */
-export const importPlans: Handlers<Context>['importPlans'] = async (request, context) => {
+export const importPlans: Handlers<InsuredContext>['importPlans'] = async (request, context) => {
   const { body, query, headers, principal } = request;
   requireOwnStore(context);
   const slot = acquireSlot(context, 'imports', request);
