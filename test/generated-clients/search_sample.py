@@ -7,12 +7,12 @@ import sys
 from planbase_client import AuthenticatedClient
 from planbase_client.api.plans import create_plan
 from planbase_client.api.search import search_plans
-from planbase_client.models import Plan, SearchRequest
+from planbase_client.models import PlanInput, SearchRequest
 
 sample = json.loads(sys.argv[1])
 counts = []
 with AuthenticatedClient(os.environ["PLANBASE_URL"], os.environ["PLANBASE_TOKEN"]) as client:
-    created = create_plan.sync_detailed(client=client, body=Plan.from_dict(sample["plan"]))
+    created = create_plan.sync_detailed(client=client, body=PlanInput.from_dict(sample["plan"]))
     for query in sample["queries"]:
         request = SearchRequest.from_dict(query["body"])
         if request.to_dict()["query"] != query["body"]["query"]:
