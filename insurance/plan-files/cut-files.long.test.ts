@@ -122,7 +122,13 @@ test.each([
   'truncated JSON in the form of %s is reported wherever that is detectable',
   async (_, text, undetectable) => {
     const read = async (bytes) => ({
-      items: await Array.fromAsync(openJson(new File([bytes], 'a.json'), async () => undefined).read({})),
+      items: await Array.fromAsync(
+        openJson(
+          new File([bytes], 'a.json'),
+          async () => undefined,
+          async () => ({ org: 'a' }),
+        ).read({}),
+      ),
     });
     const isSilent = ({ items }) => items.every(({ kind }) => kind === 'plan');
     expect(isSilent(await read(`${text}\r\n`))).toBe(true);

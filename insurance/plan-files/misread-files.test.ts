@@ -50,7 +50,13 @@ const ndjson = plans.map((plan) => `${JSON.stringify(plan)}\n`).join('');
 
 async function readJson(content) {
   const file = new File([content], 'plans');
-  const opened = (await openFiles([file])) ?? openJson(file, async () => undefined);
+  const opened =
+    (await openFiles([file])) ??
+    openJson(
+      file,
+      async () => undefined,
+      async () => ({ org: 'a' }),
+    );
   return (await Array.fromAsync(opened.read({ org: 'example.com' }))).map((item) => item.plan?.whole ?? item);
 }
 

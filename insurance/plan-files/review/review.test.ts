@@ -40,7 +40,11 @@ function openStore(plans = makeSilver(1)) {
 async function review(store, text, { completes = [], ...rules } = {}) {
   const file = new File([text], 'plans.txt');
   const findFault = async (plan) => (plan.objectId ? undefined : 'It has no objectId.');
-  const files = text && ((await openFiles([file])) ?? openJson(file, findFault));
+  const findSupplies = async ({ objectId }) => ({
+    stored: (await store.open().readCurrent(objectId))?.plan,
+    org: 'a',
+  });
+  const files = text && ((await openFiles([file])) ?? openJson(file, findFault, findSupplies));
   return await reviewFiles(files, {
     org: 'a',
     scope: 'listed',
@@ -218,6 +222,17 @@ describe('JSON', () => {
 
   test('text that is neither JSON nor a table is refused', async () => {
     await expect(review(openStore(), 'Dear team\nhello')).rejects.toThrow('is neither a table nor JSON');
+  });
+
+  test('a brief plan is completed from the stored one, so an equal one is not written', async () => {
+    const supplied = ['_org', 'objectId', 'objectType', 'creationDate'];
+    const toBrief = (plan) => ({
+      ...JSON.parse(JSON.stringify(plan, (name, value) => (supplied.includes(name) ? undefined : value))),
+      objectId: plan.objectId,
+    });
+    const [stored, added] = [{ ...makeSilver(1)[1], creationDate: '2020-02-02' }, makeSilver(2)[1]];
+    const { writes } = await review(openStore([stored]), JSON.stringify([stored, added].map(toBrief)));
+    expect(writes.map(({ objectId }) => objectId)).toEqual([added.objectId]);
   });
 
   test('what cannot be used is reported, and the other plans are imported', async () => {

@@ -1,13 +1,16 @@
 /** Prepares the transaction of each of the sheet's buttons. It is undefined if the user declines. */
 import { singlePlanUndo } from '../../../src/client/change-sets/names.ts';
+import { tree } from '../../../src/es/generated/tree.ts';
 import { count } from '../../../src/lib/count.ts';
-import type { Plan } from '../../../src/plan/types.ts';
+import { findNow } from '../../../src/lib/days.ts';
+import { completePlan } from '../../../src/plan/brief/complete.ts';
+import type { Plan, PlanInput } from '../../../src/plan/types.ts';
 import { confirmCredits, mayBeQuoted, readCreditEffect } from './credits.ts';
 import type { Edit } from './edits.ts';
 import { applyJson, type JsonDraft, settleJson } from './json/draft.ts';
 import { namePlan } from './new-plan.ts';
 import type { Written } from './saves.ts';
-import { readChanges, readPlans } from './store.ts';
+import { findOwnOrg, readChanges, readPlans } from './store.ts';
 import { previewUndo, type Stored, type Transaction, toSaveWrites } from './writes.ts';
 
 type Prepared = Transaction | undefined;
@@ -50,7 +53,10 @@ async function prepareNew(plans: readonly Plan[], reason: string): Promise<Prepa
   };
 }
 
-export const preparePasted = (plan: Plan): Promise<Prepared> => prepareNew([plan], 'Added a plan from JSON');
+export async function preparePasted(input: PlanInput): Promise<Prepared> {
+  const org = input._org ?? (await findOwnOrg());
+  return await prepareNew([completePlan(tree, input, { org, now: findNow() })], 'Added a plan from JSON');
+}
 
 export async function prepareCreate(plans: readonly Plan[], original: Plan | undefined): Promise<Prepared> {
   const taken = await readPlans(plans.map(({ objectId }) => objectId));

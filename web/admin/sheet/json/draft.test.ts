@@ -4,7 +4,15 @@ import sample from '../../../../test/fixtures/plan.json' with { type: 'json' };
 import { applyJson, checkJson, settleJson } from './draft.ts';
 import { toText } from './text.ts';
 
-const benefit = { objectId: 'b', name: 'Visit', covered: true, copay: 20, text: '$20' };
+const benefit = {
+  _org: sample._org,
+  objectId: 'b',
+  objectType: 'benefit',
+  name: 'Visit',
+  covered: true,
+  copay: 20,
+  text: '$20',
+};
 // Some of these are invalid on purpose.
 const toPlan = (changes: object) => ({ ...sample, benefits: [benefit], ...changes }) as unknown as Plan;
 const base = toPlan({});
@@ -36,4 +44,20 @@ test('a plan on which the rules fail goes to the API as it was typed', () => {
   const changes = { benefits: [null], planCostShares: null };
   expect(applyJson(edit(changes), [base]).plan).toEqual(toPlan(changes));
   expect(checkJson(toPlan(changes), [base])).toEqual([]);
+});
+
+test('what the text leaves out is kept, and is no conflict with the changes of others', () => {
+  const { objectId, planType } = base;
+  const benefits = [{ name: 'Visit', covered: true, copay: 20, text: '$20' }];
+  const planCostShares = { deductible: 5, copay: sample.planCostShares.copay };
+  const text = JSON.stringify({ objectId, planType, planCostShares, benefits });
+  const theirs = { creationDate: '2020-02-02', benefits: [{ ...benefit, notes: 'Theirs' }] };
+  expect(applyJson({ ...edit({}), text }, [toPlan(theirs)])).toEqual({
+    plan: toPlan({
+      ...theirs,
+      planCostShares: { ...sample.planCostShares, deductible: 5 },
+      linkedPlanServices: [],
+    }),
+    conflicts: [],
+  });
 });

@@ -3,6 +3,9 @@ import { dropOutdatedTexts } from '../../../../insurance/rules/care/outdated-tex
 import { checkChanges } from '../../../../insurance/rules/checks/check-changes.ts';
 import type { EditFinding } from '../../../../insurance/rules/checks/finding.ts';
 import { omitGapsWithoutRates } from '../../../../insurance/rules/checks/gaps.ts';
+import { tree } from '../../../../src/es/generated/tree.ts';
+import { findNow } from '../../../../src/lib/days.ts';
+import { completePlan } from '../../../../src/plan/brief/complete.ts';
 import { type Conflict, mergePlans } from '../../../../src/plan/document/merge.ts';
 import type { Plan } from '../../../../src/plan/types.ts';
 import { type Mistake, readText, toText } from './text.ts';
@@ -32,11 +35,13 @@ function ifValid<Value>(apply: () => Value): Value | undefined {
 }
 
 export function applyJson(json: JsonDraft, plans: readonly Plan[], keepsMine = false): Outcome {
-  const { plan: mine, mistake } = readText(json.text, json.objectId);
+  const { plan: typed, mistake } = readText(json.text, json.objectId);
   if (mistake !== undefined) return { mistake, conflicts: [] };
   const theirs = plans.find(({ objectId }) => objectId === json.objectId);
   if (theirs === undefined) return { conflicts: [] };
   const base: Plan = JSON.parse(json.base);
+  // Complete the text first, so that what it leaves out is not merged as a removal.
+  const mine = completePlan(tree, typed, { stored: base, org: base._org, now: findNow() });
   ifValid(() => dropOutdatedTexts(base, mine));
   if (toText(theirs) === json.base) return { plan: mine, conflicts: [] };
   const merge = () => (keepsMine ? mergePlans(base, theirs, mine) : mergePlans(base, mine, theirs));

@@ -3,7 +3,7 @@ import { type JSONPath, visit } from 'jsonc-parser';
 import { isNestedDeeperThan, maxJsonDepth } from '../../../../src/lib/json/depth.ts';
 import { findJsonFault, findRepeatedName } from '../../../../src/lib/json/parse.ts';
 import { escapeStep } from '../../../../src/plan/document/tree.ts';
-import type { Plan } from '../../../../src/plan/types.ts';
+import type { Plan, PlanInput } from '../../../../src/plan/types.ts';
 
 export interface Fault {
   /** Into the plan (RFC 6901). */
@@ -27,7 +27,7 @@ export interface Mistake extends Place {
 const start: Place = { line: 1, offset: 0, length: 0 };
 
 /** The result of parsing the editor's text: a plan, or a mistake. */
-type Reading = { plan: Plan; mistake?: undefined } | { plan?: undefined; mistake: Mistake };
+type Reading = { plan: PlanInput; mistake?: undefined } | { plan?: undefined; mistake: Mistake };
 
 export const toText = (plan: Plan): string => JSON.stringify(plan, null, 2);
 
