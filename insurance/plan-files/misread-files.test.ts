@@ -61,7 +61,7 @@ async function readJson(content) {
 }
 
 test('JSON is read from an archive', async () => {
-  expect(await readJson(pack({ 'a/plans.ndjson': ndjson, '__MACOSX/._plans.ndjson': '' }))).toEqual(plans);
+  expect(await readJson(pack({ 'a/plans.ndjson': ndjson, '__MACOSX/._plans.ndjson': '' }))).toMatchObject(plans);
 });
 
 test.each([

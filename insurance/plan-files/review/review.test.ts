@@ -232,7 +232,7 @@ describe('JSON', () => {
     });
     const [stored, added] = [{ ...makeSilver(1)[1], creationDate: '2020-02-02' }, makeSilver(2)[1]];
     const { writes } = await review(openStore([stored]), JSON.stringify([stored, added].map(toBrief)));
-    expect(writes.map(({ objectId }) => objectId)).toEqual([added.objectId]);
+    expect(writes.map(({ objectIds }) => objectIds)).toEqual([[added.objectId]]);
   });
 
   test('what cannot be used is reported, and the other plans are imported', async () => {
