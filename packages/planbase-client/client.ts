@@ -6,6 +6,7 @@ import { Export, type ExportFilter, storedPlans } from './export.ts';
 import { FirstWrite } from './first-write.ts';
 import { createHttp } from './http.ts';
 import { type KnownOptions, mergeHeaders, optionNames, pickOptions, toOptionHeaders } from './options.ts';
+import { toOrgHeaders } from './organization.ts';
 import { type Page, type PagedPath, type PageQuery, readPages } from './pages.ts';
 import { Plans, type StoredPlan, toKeyHeader, type WriteOptions } from './plans.ts';
 import { classify } from './retries.ts';
@@ -173,6 +174,7 @@ export class Planbase {
       if (!getsKey) delete optionHeaders['idempotency-key'];
       const headers = mergeHeaders(
         transport.headers,
+        toOrgHeaders(transport.org),
         this.#change?.toHeaders(kind === 'read'),
         optionHeaders,
       );
@@ -180,7 +182,7 @@ export class Planbase {
     };
     const hasOwnKey = options.idempotencyKey !== undefined || request.headers.has('idempotency-key');
     const firstWrite = kind === 'keyed' && !hasOwnKey ? transport.firstWrite : undefined;
-    const response = await (firstWrite ? firstWrite.send(request, path, send) : send(true));
+    const response = await (firstWrite ? firstWrite.send(request, path, transport.org, send) : send(true));
     if (kind !== 'read') this.#change?.noteWrite(response);
     return response;
   }

@@ -3,7 +3,8 @@
  * repeats get it, because the API would refuse a different write with the same key.
  *
  * The API tracks keys in separate scopes: one for creations, one for transactions, and one for the changes of each
- * plan. So each scope has its own first write, and a job that patches many plans can be repeated as a whole.
+ * plan. The setting `org` separates them, too. So each scope has its own first write, and a job that patches many plans
+ * can be repeated as a whole.
  */
 export class FirstWrite {
   readonly #byScope = new Map<string, Promise<string>>();
@@ -16,9 +17,10 @@ export class FirstWrite {
   async send(
     request: Request,
     path: string,
+    org: string | undefined,
     send: (getsKey: boolean) => Promise<Response>,
   ): Promise<Response> {
-    const scope = toScope(path);
+    const scope = JSON.stringify([org, toScope(path)]);
     const [first, description] = [this.#byScope.get(scope), describe(request)];
     if (first !== undefined) return await send((await first) === (await description));
     this.#byScope.set(scope, description);

@@ -5,6 +5,7 @@ export type { Plan, Query, Schemas } from './contract.ts';
 export { type ErrorCode, PlanbaseError, take } from './error.ts';
 export { type Feed, type FollowOptions, follow } from './follow.ts';
 export type { components, paths } from './generated/types.ts';
+export { identifyPlan } from './organization.ts';
 export type { PlanField, PlanPath } from './plan-paths.ts';
 export type { PlanHit, PlanSearchResult } from './plan-search.ts';
 export type { PlanAggregation, PlanQuery, PlanSearchRequest } from './plan-search-request.ts';

@@ -28,6 +28,7 @@ export const optionNames: readonly string[] = [
   'timeoutMs',
   'deadlineMs',
   'signal',
+  'org',
   'headers',
   'reason',
   'onBehalfOf',

@@ -3,6 +3,7 @@ import type { Http, Plan, Query, Schemas } from './contract.ts';
 import { knownErrors, PlanbaseError, type Result, take, toError } from './error.ts';
 import { planProperties } from './generated/types.ts';
 import { type CallOptions, pickOptions } from './options.ts';
+import { identifyPlan } from './organization.ts';
 import { readPages } from './pages.ts';
 import type { Selected } from './plan-paths.ts';
 import { type PlanSearchResult, searchPlans } from './plan-search.ts';
@@ -122,8 +123,8 @@ export class Plans {
     const seen = new Set<string>();
     for await (const { items } of readPages(this.#http, '/v1/plans', { limit, ...query })) {
       for (const item of items) {
-        if (seen.has(item.objectId)) continue;
-        seen.add(item.objectId);
+        if (seen.has(identifyPlan(item))) continue;
+        seen.add(identifyPlan(item));
         yield item;
       }
     }
@@ -164,8 +165,11 @@ export class Plans {
     // different write with the same key.
     if (pickOptions(options).idempotencyKey !== undefined)
       throw new TypeError('This call has no option idempotencyKey. Use patch instead.');
+    // A restart must read the same plan again, even if the ID alone has come to mean another organization's.
+    let { org } = options;
     for (let restarts = 0; ; restarts++) {
-      const stored = await this.get(objectId, options);
+      const stored = await this.get(objectId, { ...options, org });
+      org = stored.plan._org;
       const plan = await applyEdit(stored.plan, edit);
       const init = toInit(objectId, { ...options, revision: options.revision ?? stored.revision });
       const result = await this.#http.PUT(path, { ...init, body: plan });

@@ -32,6 +32,11 @@ export interface Settings {
   /** Limits a request with all its attempts. Default: five minutes. */
   readonly deadlineMs?: number;
   readonly signal?: AbortSignal | undefined;
+  /**
+   * The organization to act in, if the token sees several. The API then answers as for a member of it, so that each ID
+   * names one plan. Any other token may name only its own.
+   */
+  readonly org?: string | undefined;
   /** Sent with each request that does not have them, such as `Prefer`. */
   readonly headers?: Readonly<Record<string, string>>;
 }
