@@ -3,6 +3,7 @@
 import { read, readEach, type Send, type Written } from '../../../src/client/change-sets/history.ts';
 import { listEdits, readTrails } from '../../../src/client/change-sets/trails.ts';
 import { readWayBack } from '../../../src/client/change-sets/way-back.ts';
+import { inOrg } from '../../../src/client/writes/send.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { findVariantInId } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -54,10 +55,11 @@ export async function readCreditEffect(send: Send, changes: readonly PlanChange[
  * @param checked the result of the undo's dry run
  */
 export async function readUndoEffect(
-  send: Send,
+  sendToAny: Send,
   writes: readonly Written[],
   checked: UndoResult,
 ): Promise<CreditEffect> {
+  const send = inOrg(sendToAny, writes[0]?._org);
   const kept = new Set(checked.conflicts.flatMap(({ objectIds }) => objectIds));
   // Of a plan's cost-sharing versions, only the standard one on the exchange, whose ID has the suffix 01, can affect
   // tax credits. A plan without such a suffix may affect them, too.

@@ -4,6 +4,7 @@
  */
 import { inGroups } from '../../lib/groups.ts';
 import { Lineage } from '../writes/lineage.ts';
+import { inOrg } from '../writes/send.ts';
 import { listRevisions, readEach, readStored, type Send, type Written } from './history.ts';
 
 /** The API's limit on the values of the query parameter `objectId`. */
@@ -47,7 +48,9 @@ export async function withoutLost(send: Send, writes: readonly Written[]): Promi
   const kept: Written[] = [];
   for (const group of inGroups(writes, maxPlans)) {
     const since = await listSince(send, group);
-    const lineages = await readEach(group, ({ objectId }) => readLineage(send, objectId, since));
+    const lineages = await readEach(group, ({ objectId, _org }) =>
+      readLineage(inOrg(send, _org), objectId, since),
+    );
     kept.push(...group.filter(({ revision }, at) => lineages[at]?.kept.has(revision)));
   }
   return kept;

@@ -39,8 +39,7 @@ export async function undoInSteps(
   const toWrites = (versions: Versions) =>
     ways.flatMap(({ trail: { objectId, writes } }): Write[] => {
       if (!versions.has(objectId)) return [];
-      // Prefer the API's `undo` action. A `put` refuses a plan that is too large, or that has an ID which is now
-      // reserved for another organization's imports. `undo` can restore both.
+      // Prefer the API's `undo` action. It can restore a plan that a `put` would refuse as too large.
       if (writes.length === 1) return writes.map(toUndo);
       return [toWrite({ objectId, revision: revisions.get(objectId), plan: versions.get(objectId) })];
     });

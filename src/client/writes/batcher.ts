@@ -2,11 +2,9 @@ import { newId } from '../../../packages/planbase-client/retries.ts';
 import type { Send } from './send.ts';
 import { type Answer, type Fault, maxWrites, type Terms, transact, type Write } from './transact.ts';
 
-/** Writes that are stored together or not at all. */
+/** Writes that are stored together or not at all. All units of a `Batcher` are of one organization. */
 export interface Unit {
   readonly objectIds: readonly string[];
-  /** A transaction has the plans of only one organization. */
-  readonly org?: string;
   /** The length of the unit's plans as JSON, in characters, if it is known. */
   readonly length?: number;
   readonly read: () => Promise<readonly Write[]>;
@@ -37,7 +35,7 @@ export class Batcher {
     for (const unit of units) {
       writes += unit.objectIds.length;
       length += unit.length ?? 0;
-      const fits = unit.org === batch[0]?.org && writes <= this.#maxWrites && length <= maxLength;
+      const fits = writes <= this.#maxWrites && length <= maxLength;
       if (batch.length > 0 && !fits) break;
       batch.push(unit);
     }

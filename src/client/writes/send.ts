@@ -1,3 +1,4 @@
+import { toOrgHeaders } from '../../../packages/planbase-client/organization.ts';
 import { readReason } from '../../lib/describe-problem.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 
@@ -8,6 +9,12 @@ export type Send = (
   body?: unknown,
   headers?: Readonly<Record<string, string>>,
 ) => Promise<Response>;
+
+/** Returns a `Send` that acts in one organization, so that an ID cannot mean another organization's plan. */
+export const inOrg =
+  (send: Send, org: string | undefined): Send =>
+  (method, path, body, headers) =>
+    send(method, path, body, { ...headers, ...toOrgHeaders(org) });
 
 export const toPlanPath = (objectId: string): string => `/v1/plans/${encodeURIComponent(objectId)}`;
 

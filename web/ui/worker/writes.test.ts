@@ -6,7 +6,7 @@ function open(count, refuse = (_numbers) => undefined) {
   const plans = Array.from({ length: count }, (_, number) => {
     const objectIds = [0, 1, 2, 3, 4, 5, 6].map((variant) => `${number}-0${variant}`);
     const read = async () => objectIds.map((objectId) => ({ objectId }));
-    return { name: `Plan ${number}`, org: 'a', objectIds, length: 1, read };
+    return { name: `Plan ${number}`, objectIds, length: 1, read };
   });
   const prepared = new Import(plans, { apply: { before: [], after: [] }, undo: { before: [], after: [] } });
   const sent = [];
