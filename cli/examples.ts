@@ -86,7 +86,7 @@ export async function hasOwnPlans(
 
 /** Writes the sample plan under its usual IDs, unless it exists. Throws an ExplainedError if the API fails. */
 export async function writeSample(target: Target): Promise<void> {
-  const { status } = await send(target, 'POST', '/v1/plans', [409], { body: plan });
+  const { status } = await send({ ...target, org: plan._org }, 'POST', '/v1/plans', [409], { body: plan });
   target.print(`plan ${plan.objectId} ${status === 201 ? 'was written' : 'was already there'}`);
 }
 
@@ -191,13 +191,13 @@ async function readDeclaration(target: Target, year: number): Promise<MarketDecl
 
 /** @param tolerated error statuses that the caller handles; all others throw an ExplainedError */
 async function send(
-  { apiUrl, token }: Target,
+  { apiUrl, token, org }: Target,
   method: string,
   path: string,
   tolerated: readonly number[],
   { body, headers }: { readonly body?: unknown; readonly headers?: Readonly<Record<string, string>> } = {},
 ) {
-  const api = { url: apiUrl, newToken: async () => token, renewable: false };
+  const api = { url: apiUrl, org, newToken: async () => token, renewable: false };
   const client = toClient(api).with({ retries: 0, timeoutMs: 30_000 });
   const response = await client
     .send(method, path, body, headers)

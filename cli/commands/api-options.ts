@@ -18,8 +18,8 @@ export const toApiUrl = (url: string | undefined, instance: Instance, env: Envir
   (url ?? toEndpoints(instance, env).apiUrl).replace(/\/$/, '');
 
 /**
- * @param values with `org`, tokens are for this organization. Those of another one are refused before anything is sent,
- * because an export would be empty, and each line of an import would fail
+ * @param values with `org`, all requests act in this organization. A token that is limited to another one is refused
+ * before anything is sent
  */
 export function openApi(
   values: Readonly<Partial<Record<'url' | 'token' | 'org', string | undefined>>>,
@@ -31,6 +31,7 @@ export function openApi(
   let checked: Promise<void> | undefined;
   return {
     url,
+    org: values.org,
     renewable: values.token === undefined,
     async newToken(refused) {
       const token = await getToken(refused);

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { chooseInstance, makeFolder } from '../../local/instance.ts';
-import { defaultTokenRequest } from '../../local/token.ts';
 import { type Chunks, readText } from '../../src/client/files/decode.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -31,9 +30,8 @@ export const devConsole = defineCommand(
       direct: { text: 'Send requests to Elasticsearch instead of the API.' },
       json: { text: 'Print responses as JSON instead of tables.' },
       org: {
-        default: defaultTokenRequest.org,
         value: 'ORG',
-        text: 'The organization whose plans to search.',
+        text: 'The organization whose plans to search. Default: those that the token sees.',
       },
       url: { value: 'URL', text: 'URL of another API.' },
       token: { value: 'TOKEN', text: 'Bearer token for --url, with the plans:read scope.' },
@@ -54,7 +52,7 @@ export const devConsole = defineCommand(
     const getToken = direct ? undefined : openTokens({ url, token: values.token, org }, instance, env);
     // Fails before anything is typed.
     await getToken?.();
-    const destination = async () => ({ url, token: await getToken?.() });
+    const destination = async () => ({ url, org, token: await getToken?.() });
     if (values.examples) {
       const said = new Set<string>();
       return (await sendExamples((text) => sendAll(text, destination, json, said))) ? 0 : 1;

@@ -26,7 +26,7 @@ export const exportPlans = defineCommand(
     purpose:
       'Writes plans as a table with one row per benefit (.xlsx or .csv), or as JSON with one plan per line (.ndjson). The ' +
       'import command reads all three. A plan that does not fit in a table is left out and listed with the reason. ' +
-      'With --row-per-plan, every plan fits.',
+      'With --row-per-plan, every plan of an organization fits.',
     options: {
       out: { value: 'FILE', text: 'The output file: .xlsx, .csv, or .ndjson.' },
       'row-per-plan': { text: 'Write one row for each plan, with its custom fields, but without rates.' },

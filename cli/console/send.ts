@@ -1,4 +1,5 @@
 import { readAdvice, type SearchAdvice } from '../../packages/planbase-client/advice.ts';
+import { toOrgHeaders } from '../../packages/planbase-client/organization.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type ConsoleRequest, toSearchBody } from '../../src/lib/kibana-console.ts';
 import { throwUnreachable } from '../../src/lib/terminal/unreachable.ts';
@@ -8,6 +9,8 @@ export interface Destination {
   readonly url: string;
   /** Token for the API; undefined for Elasticsearch. */
   readonly token: string | undefined;
+  /** The organization in which requests to the API act. */
+  readonly org?: string | undefined;
 }
 
 export interface ConsoleResponse extends Partial<SearchAdvice> {
@@ -20,13 +23,16 @@ export interface ConsoleResponse extends Partial<SearchAdvice> {
 const timeoutMs = 30_000;
 
 /** Sends a request. For the API, `_search` becomes `POST /v1/search`, and the name of an index is ignored. */
-export async function send(request: ConsoleRequest, { url, token }: Destination): Promise<ConsoleResponse> {
+export async function send(
+  request: ConsoleRequest,
+  { url, token, org }: Destination,
+): Promise<ConsoleResponse> {
   const { method, path, body } = token === undefined ? forElasticsearch(request) : forApi(request);
   const begin = performance.now();
   const response = await fetch(`${url.replace(/\/$/, '')}/${path}`, {
     method,
     headers: {
-      ...(token !== undefined && { authorization: `Bearer ${token}` }),
+      ...(token !== undefined && { authorization: `Bearer ${token}`, ...toOrgHeaders(org) }),
       ...(body !== undefined && { 'content-type': 'application/json' }),
     },
     ...(body !== undefined && { body }),

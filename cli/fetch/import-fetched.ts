@@ -50,7 +50,7 @@ export async function isQuotable(
   const ids = fetched.flatMap(({ plans }) => [...plans.values()].flat());
   const step = Math.ceil(ids.length / maxSamples);
   for (const id of ids.filter((_, at) => at % step === 0)) {
-    const response = await get(api, toPlanPath(toObjectId(org, id, year)), signal, [404]);
+    const response = await get({ ...api, org }, toPlanPath(toObjectId(org, id, year)), signal, [404]);
     // The API returns a plan.
     if (response.ok && ((await response.json()) as Plan).premiums?.length) return true;
   }

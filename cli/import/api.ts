@@ -14,6 +14,8 @@ export interface Api {
   readonly newToken: (refused?: string) => Promise<string>;
   /** Whether `newToken` can replace an expired token. */
   readonly renewable: boolean;
+  /** The organization in which all requests act. Without it, an operator's requests are about all organizations. */
+  readonly org?: string | undefined;
 }
 
 /** The token does not permit a request. Unlike an outage, waiting does not fix that. */
@@ -36,6 +38,7 @@ function open(api: Api): Planbase {
     // The timeouts are long, because drug lists take minutes on a slow connection.
     return connect({
       url,
+      org: api.org,
       auth: askEachTime((refused) => api.newToken(refused)),
       timeoutMs: 300_000,
       deadlineMs: 900_000,

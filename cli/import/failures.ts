@@ -105,6 +105,8 @@ function explainPlan(line: string, problem: Answer['problem'] = {}): string {
   return `${plan.planName ?? 'Plan'} (${plan.objectId}): ${reason}`;
 }
 
+export const ambiguousId = 'Several organizations have a plan with this ID. Choose one with --org.';
+
 /** Says in one line why a plan was refused. */
 export function explain({
   type,
@@ -114,6 +116,7 @@ export function explain({
 }: Answer['problem'] = {}): string {
   if (type === 'urn:planbase:problem:already-exists')
     return 'The plan is already stored with different values. To replace it, add --replace.';
+  if (type === 'urn:planbase:problem:ambiguous-id') return ambiguousId;
   const [first] = errors;
   return first === undefined ? detail : `${detail} ${first.pointer} ${first.detail}.`;
 }

@@ -26,7 +26,7 @@ export interface Position {
 interface Saved {
   /** The version of Planbase that saved the position. A file without it counts as that of another version. */
   readonly version?: string;
-  /** A JSON array that identifies the files and the target, followed by the conversion if the files are tables. */
+  /** A JSON array that identifies the files and the target, followed by the conversion of tables or the `--org` of JSON. */
   readonly identity: string;
   readonly position: Position;
 }
@@ -46,7 +46,9 @@ export function openJournal(
 ) {
   const [real = '', ...others] = paths.map((path) => realpathSync(path));
   const files = [...identify(real), target.url, target.existing, ...others.flatMap(identify)];
-  const identity = JSON.stringify(conversion === undefined ? files : [...files, conversion]);
+  // A table's conversion includes its organization.
+  const choices = conversion ?? target.org;
+  const identity = JSON.stringify(choices === undefined ? files : [...files, choices]);
   const folder = join(instance.top, 'imports');
   const name = createHash('sha256').update(real).digest('hex').slice(0, 32);
   const file = join(folder, `${name}.json`);
@@ -72,9 +74,9 @@ export function openJournal(
 
 /** Returns the newer of two writes: the newest one so far, and the one that `answer` reports. */
 export function findNewest({ newest }: Position, answer: Answer): Position['newest'] {
-  const { objectId } = answer;
+  const { objectId, org } = answer;
   const revision = readRevision(answer) ?? 0;
-  return objectId !== undefined && revision > (newest?.revision ?? 0) ? { objectId, revision } : newest;
+  return objectId !== undefined && revision > (newest?.revision ?? 0) ? { objectId, org, revision } : newest;
 }
 
 /** Returns `position` if the store still has the writes up to it, and otherwise the beginning. */

@@ -5,7 +5,7 @@ interface Version {
   readonly objectId: string;
 }
 
-/** Tracks which plan would own each `objectId` in the store after the lines read so far. */
+/** Tracks which plan would own each `objectId` in one organization after the lines read so far. */
 export class ObjectOwners {
   readonly #newest = new Map<string, Version>();
   readonly #owners = new Map<number, Version>();

@@ -131,7 +131,8 @@ export class PlanChecks {
         (id) => !this.#deleted.has(id) && !variants.some(({ objectId }) => objectId === id),
       );
       if (store !== undefined && ids.length > 0) {
-        const stored = lookups-- > 0 ? await readStored(ids, store.api, store.signal) : undefined;
+        const stored =
+          lookups-- > 0 ? await readStored(ids, { ...store.api, org: first._org }, store.signal) : undefined;
         if (stored === undefined) [lookups, this.#uncompared] = [0, this.#uncompared + 1];
         else variants.push(...stored.filter((plan) => toPlanKey(plan) === key));
       }

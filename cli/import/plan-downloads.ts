@@ -1,7 +1,8 @@
 import { covers, type Selection } from '../../src/plan/selection.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import type { Api } from './api.ts';
 import { type ExportedPlan, readExport } from './read-export.ts';
-import { readManifest } from './read-manifest.ts';
+import { type PlanOwners, readManifest } from './read-manifest.ts';
 
 const allPlans: Selection = {};
 
@@ -18,7 +19,7 @@ export class PlanDownloads {
   readonly #take: (exported: ExportedPlan) => void;
   readonly #exported: Selection[] = [];
   /** The IDs of the plans that are not downloaded yet. */
-  #remaining: Promise<Set<string>> | undefined;
+  #remaining: Promise<PlanOwners> | undefined;
   #queue: Promise<void> = Promise.resolve();
   /** The states and years that the import expects to need, so that one export can fetch them all. */
   expected: Selection | undefined;
@@ -30,7 +31,7 @@ export class PlanDownloads {
   }
 
   /** Returns the IDs of the plans that are not downloaded yet. Throws a DeniedError if the token may not read plans. */
-  open(): Promise<Set<string>> {
+  open(): Promise<PlanOwners> {
     this.#remaining ??= this.#listIds();
     return this.#remaining;
   }
@@ -42,20 +43,20 @@ export class PlanDownloads {
   }
 
   /**
-   * Downloads a plan if it is stored.
+   * Downloads the stored plans with an ID, of which each organization can have one.
    *
-   * @param likely the selection that probably has it
+   * @param likely the selection that probably has them
    */
   async loadPlan(objectId: string, likely: Selection): Promise<void> {
     const remaining = await this.open();
     for (const selection of [likely, allPlans]) if (remaining.has(objectId)) await this.load(selection);
   }
 
-  async #listIds(): Promise<Set<string>> {
+  async #listIds(): Promise<PlanOwners> {
     const objectIds = await readManifest(this.#api, this.#signal);
     if (objectIds !== undefined) return objectIds;
     for await (const exported of this.#read(allPlans)) this.#take(exported);
-    return new Set();
+    return new Map();
   }
 
   async #export(needed: Selection): Promise<void> {
@@ -63,7 +64,7 @@ export class PlanDownloads {
     if (remaining.size === 0 || this.#exported.some((each) => covers(each, needed))) return;
     const selection = this.#widen(needed);
     for await (const exported of this.#read(selection))
-      if (remaining.delete(exported.plan.objectId)) this.#take(exported);
+      if (strikeOff(remaining, exported.plan)) this.#take(exported);
     this.#exported.push(selection);
   }
 
@@ -75,4 +76,13 @@ export class PlanDownloads {
     if (this.#exported.length >= maxPartialExports) return allPlans;
     return this.expected !== undefined && covers(this.expected, needed) ? this.expected : needed;
   }
+}
+
+/** Removes a plan from those that remain. Returns whether it was among them. */
+function strikeOff(remaining: PlanOwners, { objectId, _org }: Plan): boolean {
+  const orgs = remaining.get(objectId) ?? [];
+  const others = orgs.filter((org) => org !== undefined && org !== _org);
+  if (others.length === 0) remaining.delete(objectId);
+  else remaining.set(objectId, others);
+  return others.length < orgs.length;
 }

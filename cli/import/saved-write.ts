@@ -10,6 +10,8 @@ import { type Api, get } from './api.ts';
 
 export interface SavedWrite {
   readonly objectId: string;
+  /** Absent if the line did not state it, and in the positions that 1.x saved. */
+  readonly org?: string | undefined;
   readonly revision: number;
 }
 
@@ -17,22 +19,30 @@ export interface SavedWrite {
 export const ask = (api: Api, path: string, signal: AbortSignal, expected: readonly number[] = []) =>
   get(api, path, signal, expected, { 'cache-control': 'no-cache' }).catch(() => undefined);
 
-async function readCurrent(api: Api, objectId: string, signal: AbortSignal): Promise<number | undefined> {
-  const response = await ask(api, toPlanPath(objectId), signal);
+/** Returns the API for requests about the plan of a write. */
+export const toApiOf = (api: Api, { org = api.org }: SavedWrite): Api => ({ ...api, org });
+
+async function readCurrent(api: Api, write: SavedWrite, signal: AbortSignal): Promise<number | undefined> {
+  const response = await ask(toApiOf(api, write), toPlanPath(write.objectId), signal);
   return response && toRevision(response.headers.get('etag'));
 }
 
 export const isCurrent = async (api: Api, write: SavedWrite, signal: AbortSignal): Promise<boolean> =>
-  (await readCurrent(api, write.objectId, signal)) === write.revision;
+  (await readCurrent(api, write, signal)) === write.revision;
 
 export async function isCurrentOrAncestor(
   api: Api,
-  { objectId, revision }: SavedWrite,
+  write: SavedWrite,
   signal: AbortSignal,
 ): Promise<boolean> {
-  let reached = await readCurrent(api, objectId, signal);
+  const { objectId, revision } = write;
+  let reached = await readCurrent(api, write, signal);
   while (reached !== undefined && reached > revision) {
-    const response = await ask(api, `${toPlanPath(objectId)}/revisions?ancestorsOf=${reached}`, signal);
+    const response = await ask(
+      toApiOf(api, write),
+      `${toPlanPath(objectId)}/revisions?ancestorsOf=${reached}`,
+      signal,
+    );
     const page = (await response?.json()) as components['schemas']['RevisionPage'] | undefined;
     if (page?.items[0]?.revision !== reached) return false;
     // Follow only `base`, the link to the previous revision. `copyOf` links to a lost write that the `recover` command

@@ -4,16 +4,12 @@ import { delay } from '../../src/lib/delay.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get } from './api.ts';
+import { type SavedWrite, toApiOf } from './saved-write.ts';
 import { type Answer, readRevision } from './sender.ts';
 import { TimeLeft } from './time-left.ts';
 
 const followEveryMs = 5_000;
 const usualStandstillMs = 60_000;
-
-interface StoredPlan {
-  readonly objectId: string;
-  readonly revision: number;
-}
 
 const format = (count: number) => count.toLocaleString('en-US');
 
@@ -22,7 +18,7 @@ export class SearchProgress {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   /** The plans that are not known to be searchable. */
-  #pending: StoredPlan[] = [];
+  #pending: SavedWrite[] = [];
   /** Includes the plans that were stored before an interruption. */
   stored = 0;
   /** Set once the import is complete. A search that sends this `Change-Token` waits for the import's writes. */
@@ -36,9 +32,9 @@ export class SearchProgress {
   add(answer: Answer): void {
     if (answer.outcome === undefined) return;
     this.stored++;
-    const { objectId } = answer;
+    const { objectId, org } = answer;
     const revision = readRevision(answer);
-    if (objectId !== undefined && revision !== undefined) this.#pending.push({ objectId, revision });
+    if (objectId !== undefined && revision !== undefined) this.#pending.push({ objectId, org, revision });
   }
 
   get #searchable(): number {
@@ -113,7 +109,7 @@ export class SearchProgress {
     while (done < end) {
       const middle = Math.floor((done + end) / 2);
       // The cast is safe, because `middle` is less than the array's length.
-      if (await this.#isSearchable(pending[middle] as StoredPlan)) done = middle + 1;
+      if (await this.#isSearchable(pending[middle] as SavedWrite)) done = middle + 1;
       else end = middle;
     }
     // Meanwhile, plans may have been added, or removed by another update.
@@ -121,11 +117,12 @@ export class SearchProgress {
     this.#pending = this.#pending.filter(({ revision }) => revision > newest);
   }
 
-  async #isSearchable({ objectId, revision }: StoredPlan): Promise<boolean> {
-    const response = await get(this.#api, `${toPlanPath(objectId)}/indexing`, this.#signal, [404]);
+  async #isSearchable(write: SavedWrite): Promise<boolean> {
+    const path = `${toPlanPath(write.objectId)}/indexing`;
+    const response = await get(toApiOf(this.#api, write), path, this.#signal, [404]);
     // A 404 means that the plan was deleted, so there is nothing to wait for.
     if (!response.ok) return true;
     const { searchable, state } = (await response.json()) as components['schemas']['Indexing'];
-    return state !== 'pending' || searchable >= revision;
+    return state !== 'pending' || searchable >= write.revision;
   }
 }

@@ -27,10 +27,10 @@ export async function* withdrawSources(
   replaces: boolean,
 ): AsyncGenerator<ImportLine, void, undefined> {
   const isDue = new Map<string, boolean>();
-  const wouldChange = async ({ objectId, plan }: Change) => {
+  const wouldChange = async ({ objectId, plan }: Change, { org }: MarketName) => {
     if (!(await stored.isReadable())) return true;
     const found = await stored.find(objectId, plan);
-    if (plan === undefined) return found !== undefined;
+    if (plan === undefined) return found?.org === org;
     return found === undefined || (replaces && !found.isSame);
   };
   for await (const line of lines) {
@@ -38,7 +38,7 @@ export async function* withdrawSources(
     for (const market of change?.markets ?? []) {
       const path = toMarketPath(market);
       if (!isDue.has(path)) isDue.set(path, areOutdatedByEdits(await readSources(stored, market)));
-      if (change === undefined || !isDue.get(path) || !(await wouldChange(change))) continue;
+      if (change === undefined || !isDue.get(path) || !(await wouldChange(change, market))) continue;
       await declarer.withdraw(toSourceWithdrawal(market));
       isDue.set(path, false);
     }
@@ -69,8 +69,9 @@ export function readChange(bytes: Uint8Array | undefined): Change | undefined {
     // The ID of a CMS plan names its market, even if the line deletes the plan or moves it elsewhere.
     const { org, id = '', planYear } = parseObjectId(objectId) ?? {};
     const state = stateOfPlan(id);
-    const own =
-      org === undefined || state === undefined || planYear === undefined ? [] : [{ org, state, planYear }];
+    // Any organization can use an ID that begins with another's name. Such a plan is not in that one's market.
+    const isOwn = org !== undefined && org === (plan?._org ?? org);
+    const own = !isOwn || state === undefined || planYear === undefined ? [] : [{ org, state, planYear }];
     return { objectId, plan, revision: line.revision, markets: [...own, ...listQuotingMarkets([plan])] };
   } catch {
     return undefined;

@@ -31,15 +31,23 @@ export class CatalogTable {
   readonly #uses = new Map<string, number>();
   /** The types that fit all values of each custom field so far. */
   readonly #fields = new Map<string, { readonly types: readonly CustomType[]; readonly uses: number }>();
+  /** The organization of each plan so far, by its `objectId`. */
+  readonly #orgs = new Map<string, string>();
   #rows = 0;
 
-  add({ plan }: PlanAtRevision): undefined {
+  /** Returns why a plan must be left out; undefined if it is added. A row does not say whose plan it is. */
+  add({ plan }: PlanAtRevision): string | undefined {
+    const org = this.#orgs.get(plan.objectId) ?? plan._org;
+    if (org !== plan._org)
+      return `it belongs to ${plan._org}, and the table has a plan of ${org} with this ID. Export each organization to a separate file`;
+    this.#orgs.set(plan.objectId, org);
     this.#rows++;
     for (const [name, value] of Object.entries(plan.custom ?? {})) {
       const { types = customTypeNames, uses = 0 } = this.#fields.get(name) ?? {};
       this.#fields.set(name, { types: types.filter((type) => fitsType(value, type)), uses: uses + 1 });
     }
     for (const header of listShownHeaders(plan)) this.#uses.set(header, (this.#uses.get(header) ?? 0) + 1);
+    return undefined;
   }
 
   /** Says which columns did not fit, and whether the table is too large for one import; undefined if all is well. */

@@ -1,6 +1,7 @@
 import { count } from '../../../src/lib/count.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { listCounties } from '../../rules/document/stated-rates.ts';
+import { getOrAdd } from '../cms/values.ts';
 import { explainUnknownCounty } from '../unknown-counties.ts';
 
 /** How many plan IDs are remembered, which bounds memory. The federal files have about a fifth as many plans. */
@@ -10,8 +11,8 @@ const maxWarnings = 10;
 /** Finds signs of damage in the valid plans of a JSON file: a plan that appears twice, and an unknown county. */
 export class JsonDoubts {
   readonly #unit: string;
-  /** The line or plan number at which each `objectId` first appears. */
-  readonly #numbers = new Map<string, number>();
+  /** The line or plan number at which a plan first appears, by its `objectId` and then by its organization. */
+  readonly #numbers = new Map<string, Map<string, number>>();
   readonly #counties = new Set<string>();
   readonly #warnings: string[] = [];
   #omitted = 0;
@@ -21,11 +22,12 @@ export class JsonDoubts {
     this.#unit = unit;
   }
 
-  add({ objectId, premiums = [] }: Plan, number: number): void {
-    const first = this.#numbers.get(objectId);
+  add({ objectId, _org, premiums = [] }: Plan, number: number): void {
+    const first = this.#numbers.get(objectId)?.get(_org);
     if (first !== undefined)
       this.#warn(number, `${objectId} is also in ${this.#unit.toLowerCase()} ${first}. Remove one of them`);
-    else if (this.#numbers.size < maxRemembered) this.#numbers.set(objectId, number);
+    else if (this.#numbers.size < maxRemembered)
+      getOrAdd(this.#numbers, objectId, () => new Map()).set(_org, number);
     for (const code of premiums.flatMap(listCounties)) {
       if (this.#counties.has(code)) continue;
       this.#counties.add(code);
