@@ -18,13 +18,14 @@ def get(path):
 def read_export(response):
     for line in map(json.loads, response):
         if "objectId" in line:
-            yield {"objectId": line["objectId"], "plan": line}
+            yield {"_org": line["_org"], "objectId": line["objectId"], "plan": line}
         elif line.get("complete"):
             return
     raise SystemExit("The export broke off. Run the program again.")
 
 copy = sqlite3.connect("plans.db")
-copy.execute("create table if not exists plans (id primary key, plan)")
+# An ID is unique only within its organization, and an operator's token sees all organizations.
+copy.execute("create table if not exists plans (id, plan, org, primary key (id, org))")
 copy.execute("create table if not exists position (since)")
 changes = True
 while changes:
@@ -43,8 +44,9 @@ while changes:
             copy.execute("delete from plans")
             changes = read_export(response)
         for change in changes:
-            copy.execute("delete from plans where id = ?", [change["objectId"]])
+            key = [change["objectId"], change["_org"]]
+            copy.execute("delete from plans where id = ? and org = ?", key)
             if change["plan"]:
-                copy.execute("insert into plans values (?, ?)", [change["objectId"], json.dumps(change["plan"])])
+                copy.execute("insert into plans (id, org, plan) values (?, ?, ?)", [*key, json.dumps(change["plan"])])
         copy.execute("delete from position")
         copy.execute("insert into position values (?)", [response.headers["Change-Token"]])

@@ -8,12 +8,14 @@
  * Anybody on this machine may call it: put your sign-in in front. docs/store/api.md explains the settings.
  */
 // In your own project, import it from 'planbase-client'.
-import { connect, type Plan, PlanbaseError } from '../../packages/planbase-client/index.ts';
+import { connect, type Plan, PlanbaseError, take } from '../../packages/planbase-client/index.ts';
 
 const { PLANBASE_URL: url = '', PLANBASE_TOKEN_URL: tokenUrl = '', PLANBASE_TOKEN_REQUEST } = process.env;
 const { PLANBASE_CLIENT_ID: clientId = '', PLANBASE_CLIENT_SECRET: clientSecret = '' } = process.env;
 const parameters = Object.fromEntries(new URLSearchParams(PLANBASE_TOKEN_REQUEST));
-const planbase = connect({ url, auth: { tokenUrl, clientId, clientSecret, parameters } });
+const client = connect({ url, auth: { tokenUrl, clientId, clientSecret, parameters } });
+// An ID is unique only within its organization. So the portal shows one, even if its token may see them all.
+const planbase = client.with({ org: (await take(client.http.GET('/v1/me'))).org });
 
 async function listPlans(query: URLSearchParams): Promise<Response> {
   const service = query.get('service') ?? 'primary-care';

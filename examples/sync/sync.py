@@ -3,6 +3,7 @@ Syncs Planbase with the plans in a set of files, for example every night.
 
 PATH is a file with one JSON plan per line, or a folder of such files (*.ndjson). Plans that are no longer there
 are deleted. Plans that someone else changed last are kept and listed. The exit code is 1 if anything still differs.
+A plan is identified by its _org and its objectId, so an operator can sync several organizations at once.
 
 You can stop and restart the program at any time, even while another copy is running. It remembers nothing, compares
 everything again, and only replaces or deletes the revision that it has compared.
@@ -69,20 +70,27 @@ def read_export():
     sys.exit("The export keeps breaking off. Run the program again later.")
 
 
+def to_key(plan):
+    """An ID is unique only within its organization."""
+    if "_org" not in plan:
+        sys.exit(f"{plan.get('objectId')} has no _org. This program compares whole plans, as an export has them.")
+    return plan["_org"], plan["objectId"]
+
+
 def compare():
-    """Returns id, stored revision and new content of each plan that differs; None for what does not exist."""
-    stored = {line["plan"]["objectId"]: line for line in read_export() if "plan" in line}
+    """Returns the key, stored revision and new content of each plan that differs; None for what does not exist."""
+    stored = {to_key(line["plan"]): line for line in read_export() if "plan" in line}
     # The files are read after the export, so that no copy of this program replaces newer plans by older ones.
     files = sorted(options.path.glob("*.ndjson")) if options.path.is_dir() else [options.path]
     lines = [line for file in files for line in file.open(encoding="utf-8") if line.strip()]
-    plans = {plan["objectId"]: plan for plan in map(json.loads, lines)}
-    states = [(plan_id, stored.get(plan_id, {}), plans.get(plan_id)) for plan_id in stored | plans]
-    return [(plan_id, old.get("revision"), new) for plan_id, old, new in states if old.get("plan") != new]
+    plans = {to_key(plan): plan for plan in map(json.loads, lines)}
+    states = [(key, stored.get(key, {}), plans.get(key)) for key in stored | plans]
+    return [(key, old.get("revision"), new) for key, old, new in states if old.get("plan") != new]
 
 
 def write(difference):
     """Creates, replaces or deletes a plan. Returns None, or the reason why that is impossible."""
-    plan_id, revision, plan = difference
+    (org, plan_id), revision, plan = difference
     path = f"/v1/plans/{quote(plan_id, safe='')}"
     if revision and not options.overwrite:
         author = json.loads(call("GET", f"{path}/revisions/{revision}")[1]).get("actor")
@@ -93,7 +101,8 @@ def write(difference):
     # The entity tag of a revision is its number in quotes.
     condition = {"If-Match": f'"{revision}"'} if revision else {"If-None-Match": "*"}
     body = plan and json.dumps(plan).encode()
-    status, answer = call("PUT" if plan else "DELETE", path, body, {**condition, "Prefer": "return=minimal"})
+    headers = {**condition, "Organization": quote(org, safe=""), "Prefer": "return=minimal"}
+    status, answer = call("PUT" if plan else "DELETE", path, body, headers)
     # With 404 and 412, somebody was faster, perhaps this request itself before its connection was lost.
     return None if status in (204, 404, 412) else answer.decode()
 
@@ -104,6 +113,6 @@ for _ in range(10):  # Until there is nothing left that can be written: usually 
         problems = list(pool.map(write, differences))
     if None not in problems:
         break
-for (plan_id, *_), problem in zip(differences, problems):
-    print(f"{plan_id}: {problem or 'keeps changing'}")
+for ((org, plan_id), *_), problem in zip(differences, problems):
+    print(f"{plan_id}: {problem or 'keeps changing'} ({org})")
 sys.exit(1 if differences else 0)

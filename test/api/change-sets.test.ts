@@ -112,7 +112,7 @@ test('a follower that has lost its position fetches only the plans that differ',
   await own.transact([put(edited, items[1].revision), remove(items[2]), put(added)]);
   await follower.catchUp();
   expect([...follower.plans.values()].map((body) => JSON.parse(body))).toEqual([same, edited, added]);
-  expect(paths.filter((path) => !['/v1/changes', '/v1/manifest'].includes(path))).toEqual(
+  expect(paths.filter((path) => !['/v1/changes', '/v1/manifest', '/v1/me'].includes(path))).toEqual(
     [changed, added].map(({ objectId }) => `/v1/plans/${objectId}`),
   );
 });

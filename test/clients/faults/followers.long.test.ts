@@ -43,5 +43,7 @@ test.each(seeds)('changes.html shows each change once, seed %i', async (seed) =>
   const readShown = () => page.locator('li').allTextContents();
   await until('all changes are shown', 120_000, async () => new Set(await readShown()).size === plans.length);
   expect(await calm()).not.toBeEmpty();
-  expect((await readShown()).sort()).toEqual(plans.map(({ objectId }) => `${objectId} was written`).sort());
+  expect((await readShown()).sort()).toEqual(
+    plans.map(({ objectId, _org }) => `${objectId} was written (${_org})`).sort(),
+  );
 });
