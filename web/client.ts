@@ -1,7 +1,11 @@
 import { connect } from '../packages/planbase-client/index.ts';
 import { askEachTime } from '../packages/planbase-client/tokens.ts';
 import { baseUrl } from './api.ts';
+import { readOrg } from './organization.ts';
 import { getToken } from './session.ts';
 
 /** For the staff's views, which write and wait out short outages. It would add to a shopper's first download. */
 export const planbase = connect({ url: baseUrl, auth: askEachTime(getToken) });
+
+/** Returns a client for the page's present organization. It stays in that one, even if the user moves on meanwhile. */
+export const openClient = (org = readOrg()) => planbase.with({ org });

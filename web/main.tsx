@@ -17,6 +17,7 @@ import {
   useQuery,
 } from './navigation/location.ts';
 import { focusContent } from './navigation/place.ts';
+import { readOrg } from './organization.ts';
 import { finishSignIn, isFramed, isPublished, readVisitor, signIn } from './session.ts';
 import { Finder } from './shop/finder/finder.tsx';
 import { hasInsurance, site } from './site.ts';
@@ -60,7 +61,7 @@ function App(props: { readonly failure: string | undefined }) {
           </p>
         )}
         {isAllowed ? (
-          <View key={countErasures()} query={query} />
+          <View key={`${countErasures()} ${readOrg(query)}`} query={query} />
         ) : maySee(audience, { ...visitor, isSignedIn: true }) ? (
           <OnDemand load={() => import('./sign-in/welcome.tsx')}>
             {({ Welcome }) => <Welcome query={query} onSignIn={startSignIn} />}

@@ -9,7 +9,7 @@ import { openFromQuotes, signIn } from './page.ts';
 // A new user's walk through the console. Each test continues on the page of the previous one.
 
 const org = `any-${crypto.randomUUID().slice(0, 8)}.example`;
-/** IDs are unique across organizations. */
+/** The IDs are this test's own, so that the operator's trace finds one plan. */
 const toOwnText = (value: unknown) =>
   JSON.stringify(value, null, 2)
     .replaceAll(sample._org, org)

@@ -12,7 +12,7 @@ const headers = { authorization: `Bearer ${await token({ org })}`, 'content-type
 const browser = await startBrowser();
 const page = await browser.context.newPage();
 page.setDefaultTimeout(60_000);
-const stored = [`${org}:12xvxc345ssdsds-508`];
+const stored = ['12xvxc345ssdsds-508'];
 const remove = (id: string) =>
   fetch(`${api}/v1/plans/${id}`, { method: 'DELETE', headers: { ...headers, 'if-match': '*' } });
 afterAll(async () => {

@@ -287,7 +287,6 @@ test('a new plan gets counties and rates, and is quoted', async () => {
 });
 
 test('the sample plan is created, changed, deleted and restored, and the eight queries follow', async () => {
-  // IDs are unique across organizations.
   const prefix = `${crypto.randomUUID()}-`;
   const expectHits = (hits: number[]) =>
     until(`the eight queries find ${hits}`, 15_000, async () => {

@@ -50,6 +50,11 @@ export const parameters = {
   list: choice,
   lang: choice,
 
+  // For those who see all organizations: the one that they have chosen to work in, and the one whose plans `plan` and
+  // `compare` name. See `organization.ts`.
+  org: choice,
+  owner: choice,
+
   // Plan IDs. `split` keeps a shopper's variant out of them.
   plan: choice,
   compare: choice,

@@ -33,6 +33,17 @@ export function toQuery(changes: Changes, query = parseQuery()): Query {
   return changed;
 }
 
+/**
+ * Returns the parameters of a link. Every link keeps the chosen organization unless it changes it, and has an `owner`
+ * only while it names plans.
+ *
+ * @param current the parameters of the page that has the link
+ */
+export function toLinkQuery(changes: Changes, query: Query, current: Query): Query {
+  const linked = toQuery({ org: current.getAll('org'), ...changes }, query);
+  return linked.has('plan') || linked.has('compare') ? linked : toQuery({ owner: '' }, linked);
+}
+
 /** Whether the list is the search of all plans, rather than the finder. */
 export const isSearch = (query: Query): boolean => query.has('list');
 
@@ -50,8 +61,9 @@ export const keepHousehold = (query: Query): Query =>
 
 export const keepPublic = (entries: Entries): Query => keep(entries, ({ isPublic }) => isPublic);
 
-/** Returns what a new quote keeps. */
-export const keepLanguage = (query: Query): Query => keep(query, (_, name) => name === 'lang');
+/** Returns what a new quote keeps: the language, and the chosen organization. */
+export const keepLanguage = (query: Query): Query =>
+  keep(query, (_, name) => name === 'lang' || name === 'org');
 
 /** Variants 02 to 06 reveal an income band or tribal membership. */
 const revealingVariant = /-0[2-6](?=:\d{4}$)/;

@@ -2,6 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import { findVariantInId, toShownId, withoutVariant } from '../../../src/plan/id.ts';
 import { useLoaded } from '../../api.ts';
 import { Link, Loaded } from '../../ui/parts.tsx';
+import { toPlan } from '../console/open-plan.ts';
 import { Scroller } from '../console/scroller.tsx';
 import type { Event } from './events.ts';
 import { type PlanLines, readPlanLines, readPlanWrites } from './read.ts';
@@ -16,7 +17,7 @@ export function Differences({ event }: { readonly event: Event }) {
   /** By the revisions that they describe. */
   const known = useRef(new Map<string, PlanLines>()).current;
   const found = useLoaded(async (signal) => {
-    const send = openSend(signal);
+    const send = openSend(signal, event.org);
     const { plans, hasMore } = await readPlanWrites(send, event, count);
     const described: PlanLines[] = [];
     for (const writes of plans) {
@@ -46,7 +47,7 @@ export function Differences({ event }: { readonly event: Event }) {
                 </tr>
               </thead>
               {described.map((plan) => (
-                <PlanRows key={plan.objectId} plan={plan} hasVariants={hasVariants} />
+                <PlanRows key={plan.objectId} plan={plan} org={event.org} hasVariants={hasVariants} />
               ))}
             </table>
           </Scroller>
@@ -70,7 +71,8 @@ function listVariants(objectIds: readonly string[]): string {
   return isRange ? `${variants[0]} to ${variants.at(-1)}` : variants.join(', ');
 }
 
-function PlanRows({ plan, hasVariants }: { readonly plan: PlanLines; readonly hasVariants: boolean }) {
+function PlanRows(props: { readonly plan: PlanLines; readonly org: string; readonly hasVariants: boolean }) {
+  const { plan, org, hasVariants } = props;
   const { objectId, name, planYear, lines } = plan;
   const [showsAll, setShowsAll] = useState(lines.length <= maxLines + 1);
   const id = toShownId(withoutVariant(objectId));
@@ -81,7 +83,7 @@ function PlanRows({ plan, hasVariants }: { readonly plan: PlanLines; readonly ha
           {at === 0 ? (
             <>
               <td>
-                <Link to={{ view: 'sheet', plan: objectId }}>{name ?? id}</Link>
+                <Link to={toPlan(objectId, org)}>{name ?? id}</Link>
               </td>
               <td>
                 <code class="soft">{id}</code>

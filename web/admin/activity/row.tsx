@@ -19,7 +19,7 @@ let naming: Promise<unknown> = Promise.resolve();
 function readPlanName(event: Event, signal: AbortSignal): Promise<string | undefined> {
   if (event.writeCount > allVariants.length) return Promise.resolve(undefined);
   const read = async () => {
-    const send = openSend(signal);
+    const send = openSend(signal, event.org);
     const { plans, hasMore } = await readPlanWrites(send, event, 1);
     const write = plans[0]?.at(-1);
     if (write === undefined || hasMore) return undefined;

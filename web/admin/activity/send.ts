@@ -1,5 +1,8 @@
 import type { Send } from '../../../src/client/change-sets/history.ts';
-import { planbase } from '../../client.ts';
+import { openClient } from '../../client.ts';
 
-/** @param signal ends all requests */
-export const openSend = (signal: AbortSignal): Send => planbase.with({ signal }).send;
+/**
+ * @param signal ends all requests
+ * @param org the organization of the change that they are about. Default: the page's
+ */
+export const openSend = (signal: AbortSignal, org?: string): Send => openClient(org).with({ signal }).send;

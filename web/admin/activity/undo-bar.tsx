@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { Conflict } from '../../../insurance/plan-files/change-sets/undo.ts';
 import { describeConflict } from '../../../src/client/change-sets/describe.ts';
 import { Link } from '../../ui/parts.tsx';
+import { toPlan } from '../console/open-plan.ts';
 import type { Event } from './events.ts';
 import { type UndoState, useUndo } from './use-undo.ts';
 
@@ -51,7 +52,7 @@ export function UndoBar(props: {
             {state.done.toLocaleString('en-US')} of {state.total.toLocaleString('en-US')}
           </small>
         )}
-        {'conflicts' in state && <Conflicts of={state.conflicts} />}
+        {'conflicts' in state && <Conflicts of={state.conflicts} org={props.event.org} />}
       </div>
       {state.step === 'asking' && (
         <button type="button" onClick={cancel}>
@@ -85,7 +86,7 @@ function chooseAction(
 
 const conflictsAtOnce = 20;
 
-function Conflicts({ of: conflicts }: { readonly of: readonly Conflict[] }) {
+function Conflicts({ of: conflicts, org }: { readonly of: readonly Conflict[]; readonly org: string }) {
   const [limit, setLimit] = useState(conflictsAtOnce);
   if (conflicts.length === 0) return null;
   return (
@@ -93,7 +94,7 @@ function Conflicts({ of: conflicts }: { readonly of: readonly Conflict[] }) {
       {conflicts.slice(0, limit).map((conflict) => (
         <li key={conflict.plan}>
           {describeConflict(conflict)}{' '}
-          <Link to={{ view: 'sheet', plan: conflict.objectIds[0] ?? '' }}>Open the plan</Link>
+          <Link to={toPlan(conflict.objectIds[0] ?? '', org)}>Open the plan</Link>
         </li>
       ))}
       {conflicts.length > limit && (

@@ -3,6 +3,8 @@ import type { Send } from '../../../src/client/change-sets/history.ts';
 import { readUndone, toKey } from '../../../src/client/change-sets/undone.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { useLoaded } from '../../api.ts';
+import { readOrg } from '../../organization.ts';
+import { readMe } from '../../session.ts';
 import { Failure, useTitle } from '../../ui/parts.tsx';
 import { ConsolePage } from '../console/page.tsx';
 import { fromChangeSet } from './events.ts';
@@ -32,7 +34,8 @@ export function ActivityView() {
     JSON.stringify([count, token, filters]),
   );
   const { events = [], hasMore, undone } = found.value ?? {};
-  const hasOrgs = new Set(events.map(({ org }) => org)).size > 1;
+  const hasOrgs =
+    new Set([...events.map(({ org }) => org), readOrg() ?? readMe().org ?? events[0]?.org]).size > 1;
   const people = [
     ...new Set(events.flatMap(({ single, actors }) => single?.actorName ?? single?.actor ?? actors)),
   ].sort();

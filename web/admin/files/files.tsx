@@ -3,6 +3,7 @@ import { count } from '../../../src/lib/count.ts';
 import type { Query } from '../../address/query.ts';
 import { listPlans, useLoaded } from '../../api.ts';
 import { useHousehold } from '../../household.ts';
+import { nameOrg } from '../../organization.ts';
 import { hasInsurance } from '../../site.ts';
 import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
 import { ConsolePage } from '../console/page.tsx';
@@ -49,6 +50,7 @@ export function Files({ query }: { readonly query: Query }) {
   return (
     <ConsolePage title={toTitle(state)} text={toStatus(state)} isLive>
       <Failure state={state} />
+      <Destination org={nameOrg(state.rules.org)} />
       <div class="drop card row">
         <span>
           {files.length === 0 ? (
@@ -178,5 +180,16 @@ function Download(props: { readonly query: Query; readonly catalog: Catalog; rea
         </p>
       )}
     </section>
+  );
+}
+
+/** Tells those who see all organizations which one gets the import. */
+function Destination({ org }: { readonly org: string | undefined }) {
+  if (org === undefined) return null;
+  return (
+    <p class="card part">
+      This import is for <b translate={false}>{org}</b>. For another organization, choose it in the account
+      menu, and then choose the files again.
+    </p>
   );
 }

@@ -3,6 +3,7 @@ import { count } from '../../../src/lib/count.ts';
 import type { components } from '../../../src/routes/generated/types.ts';
 import { client, take, toReason, useLoaded } from '../../api.ts';
 import { Link, toTime } from '../../ui/parts.tsx';
+import { toPlan } from '../console/open-plan.ts';
 import { inTime, refreshMs, takeNothing } from './requests.ts';
 
 type Letter = components['schemas']['DeadLetterSummary'];
@@ -30,12 +31,13 @@ async function drop({ deadLetterId }: Letter): Promise<string> {
   return 'Dropped the dead letter.';
 }
 
-function confirmDrop({ queue, objectId }: Letter): boolean {
+function confirmDrop({ queue, objectId, _org }: Letter): boolean {
   const loss =
     queue === 'history'
       ? 'Its revision will never reach the history.'
       : 'Searches will miss the change until the plan is written again.';
-  return confirm(`Drop the dead letter${objectId === undefined ? '' : ` of ${objectId}`}? ${loss}`);
+  const plan = objectId === undefined ? '' : ` of ${objectId}${_org === undefined ? '' : ` (${_org})`}`;
+  return confirm(`Drop the dead letter${plan}? ${loss}`);
 }
 
 /** @param props.total how many there are, of which the oldest are listed; undefined if that is unknown */
@@ -111,17 +113,18 @@ function LetterTable(props: { readonly letters: readonly Letter[]; readonly run:
 }
 
 function LetterRow({ letter, run }: { readonly letter: Letter; readonly run: (action: Action) => void }) {
-  const { objectId, queue, reason, attempts, lastAt } = letter;
+  const { objectId, _org, queue, reason, attempts, lastAt } = letter;
   return (
     <tr>
       <th scope="row">
         {objectId === undefined ? (
           'Unreadable message'
         ) : (
-          <Link to={{ view: 'sheet', list: 'all', plan: objectId }}>
+          <Link to={toPlan(objectId, _org)}>
             <code>{objectId}</code>
           </Link>
-        )}
+        )}{' '}
+        <small translate={false}>{_org}</small>
       </th>
       <td>{queue}</td>
       <td>

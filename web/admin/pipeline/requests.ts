@@ -1,5 +1,6 @@
 /** The Pipeline page's requests. */
 
+import { toOrgHeaders } from '../../../packages/planbase-client/organization.ts';
 import { client, take, toReason } from '../../api.ts';
 import { ProblemError } from '../../problem.ts';
 import type { Pipeline, Silence } from './reading.ts';
@@ -49,7 +50,13 @@ export async function askPipeline(): Promise<Pipeline | Silence> {
   }
 }
 
-export const askIndexing = (objectId: string) =>
+export const askIndexing = (objectId: string, org?: string) =>
   inTime((signal) =>
-    take(client.GET('/v1/plans/{objectId}/indexing', { params: { path: { objectId } }, signal })),
+    take(
+      client.GET('/v1/plans/{objectId}/indexing', {
+        params: { path: { objectId } },
+        headers: toOrgHeaders(org),
+        signal,
+      }),
+    ),
   );

@@ -1,8 +1,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useLoaded } from '../../api.ts';
+import { readOrg } from '../../organization.ts';
 import { mayHave } from '../../session.ts';
 import { Field } from '../../ui/field.tsx';
 import { toTime } from '../../ui/parts.tsx';
+import { listOwners } from '../console/find-owners.ts';
 import { askIndexing, findProblem, refreshMs } from './requests.ts';
 import { runTestWrite, type TestWrite } from './test-write.ts';
 import { describeWrite, type Indexing, listBars } from './timeline.ts';
@@ -80,6 +82,10 @@ function useTestWrite() {
 /** Returns null if there is no such plan. */
 async function askIfGiven(objectId: string | undefined): Promise<Indexing | null | undefined> {
   if (!objectId) return undefined;
+  // If the store cannot be read, the next request says why.
+  const owners = readOrg() === undefined ? await listOwners(objectId).catch(() => []) : [];
+  if (owners.length > 1)
+    throw new Error(`${owners.join(' and ')} each have a plan with this ID. Choose one in the account menu.`);
   return askIndexing(objectId).catch((error: unknown) => {
     if (findProblem(error)?.status === 404) return null;
     throw error;

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { hasRequestLine } from '../../../src/lib/kibana-console.ts';
 import { baseUrl, toReason } from '../../api.ts';
+import { readOrg } from '../../organization.ts';
 import { toCurl } from './curl.ts';
 import { readSearch } from './read-search.ts';
 import { toPlanSearch, toRequest } from './routes.ts';
@@ -25,7 +26,7 @@ export function Editor(props: {
   };
   const copy = async () => {
     const { path, body } = readRequest();
-    const command = toCurl(baseUrl, body, path);
+    const command = toCurl(baseUrl, body, path, readOrg());
     try {
       await navigator.clipboard.writeText(command);
       setStatus('Copied. Set $TOKEN before you run it.');

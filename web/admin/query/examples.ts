@@ -1,7 +1,5 @@
 /** The sample plan and its eight queries, as the contract has them, and then the examples with paths. */
 
-import { tree } from '../../../src/es/generated/tree.ts';
-import { listIds } from '../../../src/plan/document/tree.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { pathExamples } from './path-examples.ts';
 import { toPlanSearch } from './routes.ts';
@@ -36,15 +34,10 @@ export interface Examples {
   readonly queries: readonly Example[];
 }
 
-/** @param org another organization than the sample's. IDs are unique across organizations, so it gets its own. */
+/** @param org the organization that gets the sample plan, if it is not the contract's */
 export function readExamples(contract: Contract, org?: string): Examples {
   const sample = contract.components.schemas.Plan.example;
-  const ids = new Set<unknown>(listIds(tree, sample));
-  const adapt = (name: string, value: unknown) => {
-    if (org === undefined) return value;
-    if (name === '_org') return org;
-    return ids.has(value) ? `${org}:${value}` : value;
-  };
+  const adapt = (name: string, value: unknown) => (name === '_org' ? (org ?? value) : value);
   const { examples } = contract.paths['/v1/search'].post.requestBody.content['application/json'];
   // Leave out the example `physical`, which finds the plan that the introduction in Swagger UI creates.
   const { physical: _, ...ofSample } = examples;

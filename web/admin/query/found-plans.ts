@@ -15,7 +15,14 @@ export function listPlans({ hits }: PlanSearchResult): FoundPlan[] {
     const innerIds = listInner(hit).map(({ _source }) => _source?.['objectId']);
     const marks = new Map<string, Mark>(innerIds.map((id) => [String(id), 'Inner hit']));
     marks.set(hit._id, 'Hit');
-    return { planId: hit._id, etag: `"${hit._version}"`, marks, hit };
+    const org = hit._source?.['_org'];
+    return {
+      planId: hit._id,
+      org: typeof org === 'string' ? org : undefined,
+      etag: `"${hit._version}"`,
+      marks,
+      hit,
+    };
   });
 }
 

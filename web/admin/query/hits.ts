@@ -1,4 +1,5 @@
 /** Puts the hits of a search into the trees of their plans. It knows no relation by name. */
+import { identifyPlan } from '../../../packages/planbase-client/organization.ts';
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { type IndexedNode, listNodes, type TreeNode } from '../../../src/plan/document/tree.ts';
@@ -12,6 +13,8 @@ export type Mark = 'Hit' | 'Inner hit';
 
 export interface PlanHits {
   readonly planId: string;
+  /** Undefined if the hits do not say whose plan it is. */
+  readonly org: string | undefined;
   /** The ETag of the plan as it was indexed. */
   readonly etag: string;
   /** By the ID of the object. */
@@ -23,14 +26,17 @@ const listInner = ({ innerHits = {} }: SearchHit): SearchHit[] =>
 
 /** Returns the plans in the order of their first hits. */
 export function groupHits({ hits }: SearchResult): PlanHits[] {
-  return [...groupBy(hits, ({ planId }) => planId)].map(([planId, own]) => ({
-    planId,
-    etag: own[0]?.etag ?? '',
-    marks: new Map([
-      ...own.flatMap(listInner).map(({ objectId }): [string, Mark] => [objectId, 'Inner hit']),
-      ...own.map(({ objectId }): [string, Mark] => [objectId, 'Hit']),
-    ]),
-  }));
+  return [...groupBy(hits, ({ planId, _org }) => identifyPlan({ _org, objectId: planId })).values()].map(
+    (own) => ({
+      planId: own[0]?.planId ?? '',
+      org: own[0]?._org,
+      etag: own[0]?.etag ?? '',
+      marks: new Map([
+        ...own.flatMap(listInner).map(({ objectId }): [string, Mark] => [objectId, 'Inner hit']),
+        ...own.map(({ objectId }): [string, Mark] => [objectId, 'Hit']),
+      ]),
+    }),
+  );
 }
 
 /** Such as `2 hits in 1 plan`, or `10 of 4,200 hits, in 7 plans`. */

@@ -1,7 +1,9 @@
 /** What Query asks the API. */
 import { readAdvice } from '../../../packages/planbase-client/advice.ts';
+import { toOrgHeaders } from '../../../packages/planbase-client/organization.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { baseUrl, client, take, toReason } from '../../api.ts';
+import { readOrg } from '../../organization.ts';
 import { isInvalid } from '../../problem.ts';
 import { readMe } from '../../session.ts';
 import { withAllRelations } from './all-relations.ts';
@@ -64,9 +66,12 @@ async function isReferred(refusal: unknown, text: string, signal: AbortSignal): 
   return take(asTyped).then(() => false, namesPlanSearch);
 }
 
-/** Returns undefined if the user has no such plan. */
-export async function readPlan(objectId: string, signal: AbortSignal) {
-  const request = client.GET('/v1/plans/{objectId}', { params: { path: { objectId } }, signal });
+const requestPlan = (objectId: string, org: string | undefined, signal: AbortSignal) =>
+  client.GET('/v1/plans/{objectId}', { params: { path: { objectId } }, headers: toOrgHeaders(org), signal });
+
+/** Returns undefined if the organization has no such plan. */
+export async function readPlan(objectId: string, org: string | undefined, signal: AbortSignal) {
+  const request = requestPlan(objectId, org, signal);
   const { response } = await request;
   return response.status === 404
     ? undefined
@@ -77,13 +82,12 @@ export async function loadExamples(signal: AbortSignal): Promise<Examples & { re
   const response = await fetch(`${baseUrl}/openapi.json`, { signal });
   if (!response.ok) throw new Error(`The examples could not be loaded: HTTP ${response.status}.`);
   const contract: Contract = await response.json();
-  const isStored = async ({ sample }: Examples) => (await readPlan(sample.objectId, signal)) !== undefined;
-  const original = readExamples(contract);
-  if (await isStored(original)) return { ...original, isStored: true };
-  const { org = original.sample._org } = readMe();
-  if (org === original.sample._org) return { ...original, isStored: false };
-  const own = readExamples(contract, org);
-  return { ...own, isStored: await isStored(own) };
+  const examples = readExamples(contract, readOrg() ?? readMe().org);
+  const request = requestPlan(examples.sample.objectId, undefined, signal);
+  const { status } = (await request).response;
+  // 409 means that several organizations have the sample plan.
+  if (status !== 404 && status !== 409) await take(request);
+  return { ...examples, isStored: status !== 404 };
 }
 
 /** Returns when searches find it. */

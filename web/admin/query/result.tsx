@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { parseQuery } from '../../address/query.ts';
 import type { Loading } from '../../api.ts';
 import { toHref } from '../../navigation/location.ts';
+import { nameOrg, readOrg } from '../../organization.ts';
 import { toPlan } from '../console/open-plan.ts';
 import { countPlans, listPlans, type PlanSearchResult } from './found-plans.ts';
 import { countHits, groupHits, type PlanHits, type SearchResult } from './hits.ts';
@@ -128,7 +129,7 @@ function Trees({ of: { json, plans, matchesNothing } }: { readonly of: Shown }) 
       {aggregations !== undefined && <Json of={{ aggregations }} />}
       {matchesNothing && <p class="soft">Nothing matches.</p>}
       {plans.slice(0, shown).map((hits) => (
-        <div key={hits.planId} class="plan-hits">
+        <div key={`${hits.planId} ${hits.etag}`} class="plan-hits">
           {hits.content}
           {plans.length > 1 && (
             <div class="row">
@@ -146,13 +147,13 @@ function Trees({ of: { json, plans, matchesNothing } }: { readonly of: Shown }) 
   );
 }
 
-function PlanLine({ of: { planId, etag } }: { readonly of: PlanHits }) {
+function PlanLine({ of: { planId, org, etag } }: { readonly of: PlanHits }) {
   return (
     <>
       <small>
-        ETag <code>{etag}</code>
+        {nameOrg(org) && `${org} · `}ETag <code>{etag}</code>
       </small>
-      <a class="push" href={toHref(toPlan(planId), parseQuery())}>
+      <a class="push" href={toHref(toPlan(planId, org ?? readOrg()), parseQuery())}>
         Open this plan
       </a>
     </>

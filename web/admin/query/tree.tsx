@@ -7,8 +7,8 @@ import { readPlan } from './requests.ts';
 
 /** A plan as it is stored now, with the hits marked. The index may be behind it, which it then says. */
 export function PlanTree({ hits }: { readonly hits: PlanHits }) {
-  const { planId, etag, marks } = hits;
-  const loading = useLoaded(async (signal) => ({ stored: await readPlan(planId, signal) }), planId);
+  const { planId, org, etag, marks } = hits;
+  const loading = useLoaded(async (signal) => ({ stored: await readPlan(planId, org, signal) }), planId);
   return (
     <Loaded of={loading}>
       {({ stored }) => {

@@ -1,3 +1,4 @@
+import { readQuery } from '../../navigation/location.ts';
 import { maxCompared } from '../../ui/compared.tsx';
 import { Link } from '../../ui/parts.tsx';
 import { type Download, DownloadPlans } from './download.tsx';
@@ -34,16 +35,19 @@ function Legend({ found }: { readonly found: Found }) {
 }
 
 function Selection({ ids, download }: { readonly ids: readonly string[]; readonly download: Download }) {
+  const org = readQuery().get('owner');
   return (
     <div class="row">
-      <b role="status">{ids.length} selected</b>
+      <b role="status">
+        {ids.length} selected{org && ` in ${org}`}
+      </b>
       {ids.length >= 2 && ids.length <= maxCompared ? (
         <Link to={{ view: 'compare', plan: ids }}>Compare</Link>
       ) : (
         <small>Select 2 to {maxCompared} to compare.</small>
       )}
       {ids.length <= maxDownloaded ? (
-        <DownloadPlans download={download} parameters={{ objectId: ids }} />
+        <DownloadPlans download={download} parameters={{ objectId: ids, ...(org && { org }) }} />
       ) : (
         <small>To download more than {maxDownloaded}, filter the list instead.</small>
       )}

@@ -1,6 +1,7 @@
 import { findKind } from '../../../src/plan/kind.ts';
 import { type Query, toQuery } from '../../address/query.ts';
 import { listPlans } from '../../api.ts';
+import { readOrg } from '../../organization.ts';
 import { readMe } from '../../session.ts';
 import type { Catalog } from './catalog.ts';
 import { readCustomSort } from './own-fields.ts';
@@ -94,6 +95,7 @@ async function hasOtherOwners(
   { items, total = 0 }: Awaited<ReturnType<typeof listPlans>>,
   signal: AbortSignal,
 ): Promise<boolean> {
+  if (readOrg() !== undefined) return false;
   const { hasAllOrgs, org = items[0]?._org } = readMe();
   if (items.some(({ _org }) => _org !== org)) return true;
   if (!hasAllOrgs || org === undefined || items.length === total) return false;

@@ -1,6 +1,8 @@
+import { identifyPlan } from '../../../packages/planbase-client/organization.ts';
 import { type Query, toggle } from '../../address/query.ts';
 import type { PlanSummary } from '../../api.ts';
-import { navigate, toHref } from '../../navigation/location.ts';
+import { navigate, readQuery, toHref } from '../../navigation/location.ts';
+import { nameOrg } from '../../organization.ts';
 import { change } from '../../ui/filters.tsx';
 import { toPlan } from '../console/open-plan.ts';
 import { Scroller } from '../console/scroller.tsx';
@@ -11,15 +13,20 @@ import { readSortedField } from './own-fields.ts';
 import { isRanked, readSort } from './search.ts';
 
 /** The selection is in the address, so it outlasts other pages, filters, and a comparison. */
-const select = (compare: readonly string[]) => navigate(toHref({ compare }), 'replaceState');
+const select = (compare: readonly string[], org: string | undefined) =>
+  navigate(toHref({ compare, owner: nameOrg(org) ?? '' }), 'replaceState');
+
+/** The selection is a list of IDs, so all its plans must be of one organization. */
+const isSelectable = ({ _org }: PlanSummary): boolean => (readQuery().get('owner') ?? _org) === _org;
 
 /** A page of plans. */
 export function PlanTable({ found, selected }: { readonly found: Found; readonly selected: string[] }) {
   const { query, items } = found;
   const columns = listColumns(found);
-  const ids = items.map(({ objectId }) => objectId);
+  const org = items.find(isSelectable)?._org;
+  const ids = items.filter(({ _org }) => _org === org).map(({ objectId }) => objectId);
   const others = selected.filter((id) => !ids.includes(id));
-  const isAll = ids.every((id) => selected.includes(id));
+  const isAll = ids.length > 0 && ids.every((id) => selected.includes(id));
   return (
     <Scroller label="Plans">
       <table class="plan-list">
@@ -31,8 +38,9 @@ export function PlanTable({ found, selected }: { readonly found: Found; readonly
                 type="checkbox"
                 aria-label="Select all on this page"
                 checked={isAll}
+                disabled={ids.length === 0}
                 indeterminate={!isAll && others.length < selected.length}
-                onChange={() => select(isAll ? others : [...others, ...ids])}
+                onChange={() => select(isAll ? others : [...others, ...ids], org)}
               />
             </th>
             <Heading query={query} column={{ title: 'Plan', sortKey: 'planName' }} />
@@ -43,7 +51,7 @@ export function PlanTable({ found, selected }: { readonly found: Found; readonly
         </thead>
         <tbody>
           {items.map((item) => (
-            <Row key={item.objectId} item={item} found={found} columns={columns} selected={selected} />
+            <Row key={identifyPlan(item)} item={item} found={found} columns={columns} selected={selected} />
           ))}
         </tbody>
       </table>
@@ -80,7 +88,7 @@ function Row(props: {
   readonly selected: string[];
 }) {
   const { item, found, columns, selected } = props;
-  const { objectId } = item;
+  const { objectId, _org } = item;
   const name = item.planName ?? toListedId(item.plan ?? item, found.hasVariantRows);
   return (
     <tr>
@@ -88,12 +96,13 @@ function Row(props: {
         <input
           type="checkbox"
           aria-label={`Select ${name}`}
-          checked={selected.includes(objectId)}
-          onChange={() => select(toggle(selected, objectId))}
+          checked={isSelectable(item) && selected.includes(objectId)}
+          disabled={!isSelectable(item)}
+          onChange={() => select(toggle(selected, objectId), _org)}
         />
       </td>
       <th scope="row">
-        <a href={toHref(toPlan(objectId))} translate={false}>
+        <a href={toHref(toPlan(objectId, _org))} translate={false}>
           {name}
         </a>
         <small translate={false}>{listDistinctions(item, found).join(' · ')}</small>

@@ -4,6 +4,7 @@ import type { Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { useHousehold } from '../../household.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
+import { readOrg } from '../../organization.ts';
 import { mayHave, readMe } from '../../session.ts';
 import { Failure, Link, useTitle } from '../../ui/parts.tsx';
 import { ConsolePage } from '../console/page.tsx';
@@ -107,7 +108,10 @@ function useList(query: Query, catalog: Promise<Catalog>) {
   useLayoutEffect(() => {
     if (loading.error === undefined || loading.value === undefined) return;
     setFailure({ error: loading.error, href: toHref({}, query) });
-    navigate(toHref({ compare: query.getAll('compare') }, loading.value.query), 'replaceState');
+    navigate(
+      toHref({ compare: query.getAll('compare'), owner: query.getAll('owner') }, loading.value.query),
+      'replaceState',
+    );
   }, [loading.error]);
   useLayoutEffect(() => setFailure(undefined), [loading.value]);
   return { loading, failure };
@@ -123,7 +127,7 @@ function summarize({ total, insurers, hasVariants, hasVariantRows }: Found, plac
   const sentences = [
     `${parts.filter(Boolean).join(' ')}.`,
     readMe().hasAllOrgs &&
-      `${mayHave('plans:admin') ? 'As an operator, you' : 'You'} see the plans of all organizations.`,
+      `${mayHave('plans:admin') ? 'As an operator, you' : 'You'} see the plans of ${readOrg() ?? 'all organizations'}.`,
     hasVariants && !hasVariantRows && 'A row stands for a plan and all its variants.',
   ];
   return sentences.filter(Boolean).join(' ');

@@ -59,7 +59,10 @@ export async function preparePasted(input: PlanInput): Promise<Prepared> {
 }
 
 export async function prepareCreate(plans: readonly Plan[], original: Plan | undefined): Promise<Prepared> {
-  const taken = await readPlans(plans.map(({ objectId }) => objectId));
+  const taken = await readPlans(
+    plans.map(({ objectId }) => objectId),
+    plans[0]?._org,
+  );
   if (taken.length > 0) throw new Error('This plan already exists. Choose another ID or year.');
   const name = namePlan(plans[0]);
   return await prepareNew(plans, original ? `Copied from ${namePlan(original)} to ${name}` : `Added ${name}`);

@@ -1,12 +1,11 @@
 import { readYear } from '../../../insurance/sheets/cells.ts';
 import type { Plan } from '../../../src/plan/types.ts';
-import { navigate, toHref } from '../../navigation/location.ts';
-import { focusContent } from '../../navigation/place.ts';
 import { prepareCreate } from './actions.ts';
 import { isVariant } from './columns.ts';
 import { readDollars } from './cost-fields.ts';
 import { Form, TextField } from './form.tsx';
 import { copyPlan, findPlanName, makeEmptyPlan } from './new-plan.ts';
+import { openCreated } from './open-created.ts';
 import { findOwnOrg } from './store.ts';
 import { useWrites, WriteReport } from './use-writes.tsx';
 
@@ -14,10 +13,8 @@ import { useWrites, WriteReport } from './use-writes.tsx';
 export function CreateForm({ originals }: { readonly originals: readonly Plan[] }) {
   const [original] = originals;
   const known = original && findPlanName(original);
-  const writes = useWrites(`new ${original?.objectId ?? ''}`, (_, [first]) => {
-    if (first === undefined) return;
-    navigate(toHref({ plan: first.objectId }));
-    focusContent();
+  const writes = useWrites(`new ${original?.objectId ?? ''}`, async (_, [first]) => {
+    if (first !== undefined) await openCreated(first);
   });
   const create = async (text: (name: string) => string) => {
     const name = { id: text('id'), planYear: readYear(text('planYear')) };

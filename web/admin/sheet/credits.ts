@@ -16,13 +16,17 @@ import { readPlans, takeIfFound } from './store.ts';
 export const mayBeQuoted = (plans: readonly Plan[]): boolean =>
   hasInsurance && plans.some(({ premiums }) => premiums?.length);
 
-const reader: MarketReader = {
+const toReader = (owner: string | undefined): MarketReader => ({
   readDeclaration({ org, state, planYear }) {
     const params = { path: { state, planYear }, query: { org, hasOptionalPlans: true } };
     return takeIfFound(client.GET('/v1/markets/{state}/{planYear}', { params }));
   },
-  readPlans: async (objectIds) => (await readPlans(objectIds)).map(({ plan }) => plan),
-};
+  readPlans: async (objectIds) => (await readPlans(objectIds, owner)).map(({ plan }) => plan),
+});
+
+/** @param names of one organization's markets */
+const readOwnMarkets = (names: ReturnType<typeof listAffectedMarkets>) =>
+  readMarkets(toReader(names[0]?.org), names);
 
 const toUnknown = (reason: string): CreditEffect => ({
   mayChange: true,
@@ -31,7 +35,7 @@ const toUnknown = (reason: string): CreditEffect => ({
 
 export async function readCreditEffect(changes: readonly PlanChange[]): Promise<CreditEffect> {
   try {
-    const markets = await readMarkets(reader, listAffectedMarkets(changes)).catch(toReason);
+    const markets = await readOwnMarkets(listAffectedMarkets(changes)).catch(toReason);
     return typeof markets === 'string' ? toUnknown(markets) : findCreditEffect(changes, markets);
   } catch {
     // The API has not seen edited JSON yet.
@@ -48,7 +52,7 @@ export async function confirmCredits(question: string, changes: readonly PlanCha
 /** Reads each market once, however often the changes are edited. Returns undefined meanwhile. */
 export function useCreditEffect(changes: readonly PlanChange[]): CreditEffect | undefined {
   const names = useMemo(() => listAffectedMarkets(changes), [changes]);
-  const { value, error, isOld } = useLoaded(() => readMarkets(reader, names), JSON.stringify(names));
+  const { value, error, isOld } = useLoaded(() => readOwnMarkets(names), JSON.stringify(names));
   return useMemo(() => {
     if (names.length === 0) return findCreditEffect(changes, []);
     if (error !== undefined) return toUnknown(error);

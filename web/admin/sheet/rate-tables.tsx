@@ -6,6 +6,7 @@ import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 import { toQuery } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
+import { nameOrg } from '../../organization.ts';
 import { hasInsurance } from '../../site.ts';
 import { Field } from '../../ui/field.tsx';
 import { toPremium } from '../../ui/parts.tsx';
@@ -69,6 +70,7 @@ function toPositionHref(plan: Plan, { counties = [], zipCodes = {}, validFrom = 
   const quarter = Math.ceil(Number(validFrom.slice(5, 7)) / 3) || 1;
   const changes = {
     view: 'position',
+    org: nameOrg(plan._org) ?? '',
     state: plan.state ?? '',
     planYear: `${plan.planYear ?? ''}`,
     metal: plan.metalLevel?.replace('Expanded ', '') ?? 'all',

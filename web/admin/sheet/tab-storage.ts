@@ -1,10 +1,14 @@
+import { readOrg } from '../../organization.ts';
 import { readMe } from '../../session.ts';
 import { toStorageName } from '../../site.ts';
 
-/** Keeps a text for the user who is signed in now. It outlasts a reload and an expired token, but not the tab or Sign out. */
+/**
+ * Keeps a text for the user who is signed in now, and the organization in which the page acts. It outlasts a reload and
+ * an expired token, but not the tab or Sign out.
+ */
 export function openTabStorage(name: string) {
   const { org, subject } = readMe();
-  const key = toStorageName(`sheet-${JSON.stringify([org, subject, name])}`);
+  const key = toStorageName(`sheet-${JSON.stringify([readOrg() ?? org, subject, name])}`);
   return {
     read: (): string | undefined => sessionStorage.getItem(key) ?? undefined,
     write(text: string | undefined): void {

@@ -3,12 +3,14 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { toPriorYearId, withoutVariant } from '../../../src/plan/id.ts';
 import type { Query } from '../../address/query.ts';
 import { toReason, useLoaded } from '../../api.ts';
-import { mayHave } from '../../session.ts';
+import { readOrg } from '../../organization.ts';
+import { mayHave, readMe } from '../../session.ts';
 import { Band } from '../../ui/band.tsx';
 import { Failure, Loaded, useTitle } from '../../ui/parts.tsx';
 import { Sheet } from '../../ui/sheet.tsx';
 import { prepareDelete, prepareJson, prepareSave, prepareUndo } from './actions.ts';
 import { toCellId } from './cell.tsx';
+import { ChooseOwner } from './choose-owner.tsx';
 import { isVariant } from './columns.ts';
 import { CreateForm } from './create-form.tsx';
 import { type Editor, evaluate, layOut } from './editor.ts';
@@ -44,9 +46,15 @@ export function SheetView({ query }: { readonly query: Query }) {
   const objectId = query.get('plan');
   return (
     <div class="plan-sheet">
-      {objectId === null ? <NewPlan /> : <StoredPlan key={objectId} objectId={objectId} />}
+      {objectId === null ? <NewPlan /> : <NamedPlan key={objectId} objectId={objectId} />}
     </div>
   );
+}
+
+function NamedPlan({ objectId }: { readonly objectId: string }) {
+  const sheet = <StoredPlan objectId={objectId} />;
+  const lacksOwner = readMe().hasAllOrgs && readOrg() === undefined;
+  return lacksOwner ? <ChooseOwner objectId={objectId}>{sheet}</ChooseOwner> : sheet;
 }
 
 function NewPlan() {

@@ -1,18 +1,23 @@
 import type { AskQuote } from '../../../insurance/people-files/book/renew-book.ts';
 import { describeProblem } from '../../../src/lib/describe-problem.ts';
 import { client, take } from '../../api.ts';
-import { planbase } from '../../client.ts';
+import { openClient } from '../../client.ts';
+import { readOrg } from '../../organization.ts';
 import { isPublished } from '../../session.ts';
 import { createQuoteMemory } from './remember-quotes.ts';
 
-const remember = createQuoteMemory();
+/** By organization, because the same request gets another quote in each. */
+const memories = new Map<string | undefined, ReturnType<typeof createQuoteMemory>>();
 
 export function createAsker(signal: AbortSignal): AskQuote {
+  const org = readOrg();
+  const remember = memories.get(org) ?? createQuoteMemory();
+  memories.set(org, remember);
   const ask = remember(async (body) => {
     // A book has a request for each client, so it waits as long as a busy server asks for.
     const answer = await (isPublished
       ? client.POST('/v1/quotes', { body, signal })
-      : planbase.http.POST('/v1/quotes', { body, signal }));
+      : openClient(org).http.POST('/v1/quotes', { body, signal }));
     const { status } = answer.response;
     return status === 422 || status === 400
       ? { refusal: describeProblem(answer.error, status) }

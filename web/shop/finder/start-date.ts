@@ -38,7 +38,7 @@ export function readCalendar(
 const known = new Map<string, Facts>();
 
 export function recallFacts(query: Query): Facts {
-  const key = `${(['county', 'zipCode', 'kind', 'currentPlan'] as const).map((name) => query.get(name))} ${readEdition()}`;
+  const key = `${(['county', 'zipCode', 'kind', 'currentPlan', 'org'] as const).map((name) => query.get(name))} ${readEdition()}`;
   const facts = known.get(key) ?? { state: '', years: new Map() };
   known.set(key, facts);
   return facts;

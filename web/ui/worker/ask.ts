@@ -1,5 +1,6 @@
 /** The page's side of the worker that reads and writes files: `tasks.ts`. */
 import { baseUrl, toAssetUrl } from '../../api.ts';
+import { readOrg } from '../../organization.ts';
 import { getToken, readToken } from '../../session.ts';
 import type { Request, Response, Tasks } from './tasks.ts';
 import { answerWorker } from './tokens.ts';
@@ -8,8 +9,11 @@ export const startWorker = () =>
   answerWorker(new Worker(toAssetUrl('files.js'), { type: 'module' }), getToken);
 export const notLoaded = 'The file tools could not be loaded. Reload the page.';
 
-export const toRequest = <Name extends keyof Tasks>(name: Name, input: Parameters<Tasks[Name]>[0]) =>
-  ({ name, input, connection: { url: baseUrl, token: readToken() ?? '' } }) as Request;
+export const toRequest = <Name extends keyof Tasks>(
+  name: Name,
+  input: Parameters<Tasks[Name]>[0],
+  org = readOrg(),
+) => ({ name, input, connection: { url: baseUrl, token: readToken() ?? '', org } }) as Request;
 
 /** Runs a stateless task in its own worker, so that an import can continue meanwhile. */
 export function askWorker<Name extends keyof Tasks>(

@@ -1,6 +1,7 @@
 /** The workbooks of plans, which `check.ts` reads back. */
 
 import { CatalogTable } from '../../../insurance/plan-files/catalog/catalog-table.ts';
+import { getOrAdd } from '../../../insurance/plan-files/cms/values.ts';
 import { type PlanAtRevision, PlanTable } from '../../../insurance/plan-files/table/plan-table.ts';
 import { listSiblingIds } from '../../../insurance/rules/checks/variants.ts';
 import { count } from '../../../src/lib/count.ts';
@@ -39,8 +40,14 @@ export async function download(
 ): Promise<Downloaded> {
   const table = hasRowPerPlan ? new CatalogTable() : new PlanTable();
   const [plans, left]: [PlanAtRevision[], string[]] = [[], []];
-  for (const objectIds of inGroups(await listVariants(api, query), pageSize)) {
-    const parameters = new URLSearchParams(objectIds.map((objectId) => ['objectId', objectId]));
+  const groups = [...(await listVariants(api, query))].flatMap(([org, all]) =>
+    inGroups([...all], pageSize).map((objectIds) => ({ org, objectIds })),
+  );
+  for (const { org, objectIds } of groups) {
+    const parameters = new URLSearchParams([
+      ['org', org],
+      ...objectIds.map((objectId) => ['objectId', objectId]),
+    ]);
     const page = await api.get<Page>(`/v1/plans?${parameters}&include=plan&limit=${pageSize}`);
     for (const objectId of objectIds) {
       const { plan, etag } = page?.items.find((item) => item.objectId === objectId) ?? {};
@@ -57,7 +64,7 @@ export async function download(
   const lacksSomething = left.length > 0 || omission !== undefined;
   const sentences = [
     isEmpty && 'Nothing was downloaded.',
-    left.length > 0 && describeLeft(left),
+    left.length > 0 && describeLeft(left, hasRowPerPlan),
     omission,
     lacksSomething && !hasRowPerPlan && '“One row per plan” holds every plan, and its custom fields.',
   ];
@@ -65,23 +72,24 @@ export async function download(
   return { file: await table.toWorkbook(() => plans), left: [...new Set(left)], omission, isEmpty, warning };
 }
 
-function describeLeft(left: readonly string[]): string {
+function describeLeft(left: readonly string[], hasRowPerPlan: boolean): string {
   const examples = [...new Set(left)].slice(0, maxNamedPlans);
   const lead = examples.length < left.length ? 'For example, ' : '';
-  return `${count(left.length, 'plan does', 'plans do')} not fit in a workbook with one row per benefit. ${lead}${examples.join(' ')}`;
+  return `${count(left.length, 'plan does', 'plans do')} not fit in a workbook with one row per ${hasRowPerPlan ? 'plan' : 'benefit'}. ${lead}${examples.join(' ')}`;
 }
 
-/** Returns the IDs of the list's plans and of the variants that they may have, in the order of the list. */
-async function listVariants(api: FilesApi, query: string): Promise<string[]> {
+/** Returns, by organization, the IDs of the list's plans and of the variants that they may have, in the list's order. */
+async function listVariants(api: FilesApi, query: string): Promise<Map<string, Set<string>>> {
   const parameters = new URLSearchParams(
     [...new URLSearchParams(query)].filter(([name, value]) => name !== 'include' || value !== 'plan'),
   );
   parameters.delete('cursor');
   parameters.set('limit', '100');
-  const objectIds = new Set<string>();
+  const byOrg = new Map<string, Set<string>>();
   for (let plans = 0; ; ) {
     const page = await api.get<Page>(`/v1/plans?${parameters}`);
     for (const item of page?.items ?? []) {
+      const objectIds = getOrAdd(byOrg, item._org, () => new Set());
       if (objectIds.has(item.objectId)) continue;
       if (++plans > maxPlans)
         throw new ExplainedError(
@@ -89,7 +97,7 @@ async function listVariants(api: FilesApi, query: string): Promise<string[]> {
         );
       for (const objectId of [item.objectId, ...listSiblingIds(item)].sort()) objectIds.add(objectId);
     }
-    if (page?.cursor === undefined) return [...objectIds];
+    if (page?.cursor === undefined) return byOrg;
     parameters.set('cursor', page.cursor);
   }
 }

@@ -12,7 +12,7 @@ import type { Sheet } from '../../../insurance/sheets/sheet.ts';
 import { writeWorkbook } from '../../../insurance/sheets/write-workbook.ts';
 import { toReason } from '../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import { FilesApi, SignedOutError } from './api.ts';
+import { type Connection, FilesApi, SignedOutError } from './api.ts';
 import { type Checked, type CheckRules, check, UnconfirmedError } from './check.ts';
 import { type Downloaded, download } from './download.ts';
 import { askPage } from './tokens.ts';
@@ -51,7 +51,7 @@ export type Request = {
   readonly [Name in keyof Tasks]: {
     readonly name: Name;
     readonly input: Parameters<Tasks[Name]>[0];
-    readonly connection: { readonly url: string; readonly token: string };
+    readonly connection: Connection;
   };
 }[keyof Tasks];
 

@@ -1,8 +1,7 @@
 import { useMemo } from 'preact/hooks';
-import { navigate, toHref } from '../../../navigation/location.ts';
-import { focusContent } from '../../../navigation/place.ts';
 import { preparePasted } from '../actions.ts';
 import { emptyDraft } from '../edits.ts';
+import { openCreated } from '../open-created.ts';
 import { useDraft } from '../use-draft.ts';
 import { useWrites, WriteReport } from '../use-writes.tsx';
 import { JsonBox } from './box.tsx';
@@ -11,11 +10,9 @@ import { readText } from './text.ts';
 /** Creates a plan from its JSON, and opens it. */
 export function PasteForm() {
   const { draft, setDraft } = useDraft('pasted plan');
-  const writes = useWrites('pasted plan', (_, [first]) => {
+  const writes = useWrites('pasted plan', async (_, [first]) => {
     setDraft(() => emptyDraft);
-    if (first === undefined) return;
-    navigate(toHref({ plan: first.objectId }));
-    focusContent();
+    if (first !== undefined) await openCreated(first);
   });
   const text = draft.json?.text ?? '';
   const { plan, mistake } = useMemo(() => (text === '' ? undefined : readText(text)), [text]) ?? {};
