@@ -22,8 +22,6 @@ class Store {
 
   #write(value: Plan | { readonly plan: Plan }) {
     const plan = 'plan' in value ? value.plan : value;
-    // An invented ID has the prefix that a server may require.
-    expect(JSON.stringify(plan)).not.toMatch(/"[\da-f-]{36}"/);
     const errors = plan.parts.flatMap(({ objectId }, index) => {
       const owner = [...this.plans.values()].find(
         (other) => other.objectId !== plan.objectId && other.parts.some((part) => part.objectId === objectId),

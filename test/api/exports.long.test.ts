@@ -113,7 +113,7 @@ test('a follower has every plan byte for byte, despite interrupted exports', asy
   try {
     const follower = new Follower(cutting.url.href, bearer);
     await follower.begin();
-    expect([...follower.plans].toSorted()).toEqual([...(await exported())].toSorted());
+    expect([...follower.plans.values()].toSorted()).toEqual([...(await exported()).values()].toSorted());
     expect(new Set(queries).size).toBe(3);
   } finally {
     await cutting.stop(true);
