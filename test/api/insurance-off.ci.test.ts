@@ -112,3 +112,10 @@ test('with INSURANCE=off, the API loads only the insurance rules that writes nee
     new Set(['rules', 'rules/care', 'rules/document', 'rules/drugs', 'rules/rating']),
   );
 });
+
+test('a write still drops a text that reads as another price', async () => {
+  const benefits = [{ name: 'Visit', covered: true, copay: 45, text: '$20 copay' }];
+  const created = await off.send('POST', '/v1/plans', off.newPlan({ benefits }));
+  expect(created).toMatchObject({ status: 201, benefits: [{ copay: 45 }] });
+  expect(created.benefits[0]).not.toHaveProperty('text');
+});

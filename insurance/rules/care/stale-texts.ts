@@ -5,21 +5,16 @@
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
 import { notCovered, type Price, readPrice } from './cost-sharing.ts';
 
-/** A longer text, or one with more parts between semicolons, is prose. */
+/** A longer text is prose. */
 const maxTextLength = 200;
-const maxParts = 4;
 
 /** A text does not say how its source separated thousands. */
 const thousandsSigns = [',', '.', 'nothing'] as const;
 
 /** Lists the pairs of a copay's cell and a coinsurance's cell from which `readPrice` would have made this text. */
 function listCells(text: string): (readonly [copay: string, coinsurance: string])[] {
-  const parts = text.split('; ');
-  if (parts.length > maxParts) return [];
-  return [
-    [text, ''],
-    ...parts.map((_, at) => [parts.slice(0, at).join('; '), parts.slice(at).join('; ')] as const),
-  ];
+  const at = text.lastIndexOf('; ');
+  return [[text, ''], at < 0 ? ['', text] : [text.slice(0, at), text.slice(at + 2)]];
 }
 
 /** Lists the prices that a text can mean. They have `deductibleApplies` only if the text mentions the deductible. */
