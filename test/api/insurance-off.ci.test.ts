@@ -103,6 +103,13 @@ test.each([
   expect((await (await fetch(`${url}/docs/openapi.json`)).text()).includes('"createQuote"')).toBe(isOn);
 });
 
+test('a write still drops a text that reads as another price', async () => {
+  const benefits = [{ name: 'Visit', covered: true, copay: 45, text: '$20 copay' }];
+  const created = await off.send('POST', '/v1/plans', off.newPlan({ benefits }));
+  expect(created).toMatchObject({ status: 201, benefits: [{ copay: 45 }] });
+  expect(created.benefits[0]).not.toHaveProperty('text');
+});
+
 // Last, because it ends the process.
 test('with INSURANCE=off, the API loads only the insurance rules that writes need', async () => {
   await role.stop();
@@ -111,11 +118,4 @@ test('with INSURANCE=off, the API loads only the insurance rules that writes nee
   expect(new Set(folders)).toEqual(
     new Set(['rules', 'rules/care', 'rules/document', 'rules/drugs', 'rules/rating']),
   );
-});
-
-test('a write still drops a text that reads as another price', async () => {
-  const benefits = [{ name: 'Visit', covered: true, copay: 45, text: '$20 copay' }];
-  const created = await off.send('POST', '/v1/plans', off.newPlan({ benefits }));
-  expect(created).toMatchObject({ status: 201, benefits: [{ copay: 45 }] });
-  expect(created.benefits[0]).not.toHaveProperty('text');
 });

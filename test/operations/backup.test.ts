@@ -17,6 +17,7 @@ import { untilAtRest } from '../support/pipeline.ts';
 import { call, elasticsearch, until } from '../support/planbase.ts';
 import type { Plan } from '../support/plans.ts';
 import type { OwnRole } from '../support/role.ts';
+import { put } from '../support/transactions.ts';
 import { manage } from '../support/vhost.ts';
 
 // Most changes leave the stream during the tests.
@@ -68,6 +69,9 @@ test('after the loss of all engines, a backup made during writes brings everythi
   const keyed = newPlan();
   const key = { 'idempotency-key': crypto.randomUUID() };
   const created = await planbase.create(keyed, key);
+  // Only an undo can store a text that contradicts its price. A restore must not drop it either.
+  const stale = { ...newPlan(), benefits: [{ name: 'Visit', covered: true, copay: 45, text: '$20' }] };
+  await request('POST', '/v1/transactions', { writes: [put(stale)] }, { 'change-set': 'undo-00000000.x' });
   const poison = await writePoison(planbase);
   await until('there is a dead letter', waitMs, async () => (await planbase.deadLetters()).length > 0);
   const letters = await planbase.deadLetters();
@@ -103,6 +107,7 @@ test('after the loss of all engines, a backup made during writes brings everythi
   // Before the other processes start: they drop the changes, which are old by now.
   await planbase.replace('api');
   await expectPlans(kept, roles.api);
+  expect(await (await request('GET', pathOf(stale))).json()).toMatchObject(stale);
   const position = await readOldest();
   const feed = await request('GET', `/v1/changes?since=${position}`);
   const { items } = (await feed.json()) as { items: { revision: number }[] };

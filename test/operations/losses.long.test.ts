@@ -141,6 +141,14 @@ test('doctor, the pipeline, and the metric report a loss until it is recovered',
   expect((await run('doctor')).said).not.toContain('has lost');
 });
 
+test('recover stores what was there, even a text that contradicts its price', async () => {
+  const plan = newPlan({ benefits: [{ name: 'Visit', covered: true, copay: 45, text: '$20' }] });
+  // Only an undo can store such a text.
+  await lose(() => write([put(plan)], 'undo-00000000.x'));
+  expect(await run('recover', '--write')).toEqual(allIsWell);
+  expect(await read(plan)).toMatchObject(plan);
+});
+
 test('a later write is kept, and the lost values are applied only on request', async () => {
   const [plan, repeated] = [await create(), await create()];
   await lose(() => Promise.all([plan, repeated].map((each) => edit(each, { deductible: 1 }))));
