@@ -63,3 +63,21 @@
       at: ^/status$
       before: ^200$
       after: ^400$
+
+- step: A plan with `benefits` may have no `planCostShares.copay`.
+  contract:
+    - GET /v1/changes response-property-became-optional
+    - GET /v1/exports response-property-became-optional
+    - GET /v1/objects/{objectId} response-property-became-optional
+    - GET /v1/plans response-property-became-optional
+    - POST /v1/plans response-property-became-optional
+    - GET /v1/plans/{objectId} response-property-became-optional
+    - PATCH /v1/plans/{objectId} response-property-became-optional
+    - PUT /v1/plans/{objectId} response-property-became-optional
+    - GET /v1/plans/{objectId}/revisions/{revision} response-property-became-optional
+    - GET /v1/plans/{objectId}/revisions/{revision}/base response-property-became-optional
+    - POST /v1/plans/{objectId}/revisions/{revision}/undo response-property-became-optional
+  examples:
+    - page: docs/store/import.md
+      replace: $\(.planCostShares.copay)
+      with: $\(.planCostShares.copay // ([.benefits[].copay] | max))
