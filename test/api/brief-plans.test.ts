@@ -1,6 +1,7 @@
 /** Plans that leave out what the server can supply, on every way into the API. */
 import { afterAll, describe, expect, test } from 'bun:test';
 import { tree } from '../../src/es/generated/tree.ts';
+import { findNow } from '../../src/lib/days.ts';
 import { listIds } from '../../src/plan/document/tree.ts';
 import { benefit, brief, service, toIds } from '../support/brief.ts';
 import { authorize, call } from '../support/planbase.ts';
@@ -9,7 +10,7 @@ import { unique } from '../support/plans.ts';
 const org = `${unique()}.example`;
 const own = await authorize({ org });
 const creationDate = '2020-02-02';
-const today = () => new Date().toISOString().slice(0, 10);
+const today = () => findNow().toISOString().slice(0, 10);
 
 async function send(method, path, body?, headers = {}) {
   const response = await call(method, path, { body, headers: { ...own, ...headers } });
