@@ -18,10 +18,14 @@ const toTerms = (org: string | undefined, maxBytes: number, strict: boolean) => 
 
 /** Finds what a brief plan leaves out. */
 export interface Supplier {
-  /** Returns the stored plan that a line would replace. */
-  readStored(objectId: string): Promise<Plan | undefined>;
+  /**
+   * Returns the stored plan that a line would replace.
+   *
+   * @param org the one that the line states
+   */
+  readStored(objectId: string, org?: string): Promise<Plan | undefined>;
   /** Returns the organization of a new plan that states none. */
-  findOrg(): Promise<string>;
+  findOrg(): Promise<string | undefined>;
 }
 
 /** Validates a line locally, with the API's default size limit. A brief plan is completed as a new one of `org`. */
@@ -46,12 +50,13 @@ export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Sup
     objectId,
     objects,
     revision: Number(base),
+    statesOrg: ('brief' in given ? given.brief : read.document).org !== '',
     plan: body === '' ? undefined : (JSON.parse(body) as Plan),
   };
 }
 
 async function complete(brief: BriefLine, supplier: Supplier | undefined, strict: boolean) {
-  const stored = await supplier?.readStored(brief.plan);
+  const stored = await supplier?.readStored(brief.plan, brief.org || undefined);
   const org = brief.org || stored?._org || (await supplier?.findOrg());
   return completeLine(brief, stored && { body: JSON.stringify(stored) }, toTerms(org, maxLineBytes, strict));
 }

@@ -82,7 +82,7 @@ export async function addFiles(
   };
   const reading =
     files === undefined
-      ? readJson(path, options, intake)
+      ? readJson(edition.org, path, options, intake)
       : readTables(files, edition.org, path, options, intake);
   const hasFaults = await unlessAborted(options.signal, reading).finally(() => bar.end());
   await checks.end();
@@ -177,9 +177,15 @@ function toFacts(
   return sources && { landscapes: isChecked ? landscapes : [], unreadable: new Set(unreadable) };
 }
 
-async function readJson(path: string | undefined, options: FileOptions, intake: Intake): Promise<boolean> {
+async function readJson(
+  org: string,
+  path: string | undefined,
+  options: FileOptions,
+  intake: Intake,
+): Promise<boolean> {
   if (options.states !== undefined) throw new ExplainedError('--state works only with tables and CMS files.');
-  const declarations = options.wholeMarket ? await readWholeMarkets(path, options.signal) : [];
+  const supplier = { readStored: async () => undefined, findOrg: async () => org };
+  const declarations = options.wholeMarket ? await readWholeMarkets(path, options.signal, supplier) : [];
   const file = new PlanFile(openSource(path), 0, maxLineBytes);
   for await (const line of file.lines()) await intake.addLine(line);
   for (const declaration of declarations) intake.declare(declaration);

@@ -1,7 +1,7 @@
 export { readAdvice, type SearchAdvice } from './advice.ts';
 export type { ChangeOptions } from './change.ts';
 export { connect, type Options, type Planbase, type TransactOptions } from './client.ts';
-export type { Plan, Query, Schemas } from './contract.ts';
+export type { Plan, PlanInput, Query, Schemas } from './contract.ts';
 export { type ErrorCode, PlanbaseError, take } from './error.ts';
 export { type Feed, type FollowOptions, follow } from './follow.ts';
 export type { components, paths } from './generated/types.ts';
@@ -9,7 +9,7 @@ export { identifyPlan } from './organization.ts';
 export type { PlanField, PlanPath } from './plan-paths.ts';
 export type { PlanHit, PlanSearchResult } from './plan-search.ts';
 export type { PlanAggregation, PlanQuery, PlanSearchRequest } from './plan-search-request.ts';
-export type { Precondition, StoredPlan, WriteOptions } from './plans.ts';
+export type { Precondition, StoredPlan, WriteOptions, WrittenPlan } from './plans.ts';
 export type { Hit, SearchOptions, SearchResult } from './search.ts';
 export type { Auth, ClientCredentials, NewToken, Token } from './tokens.ts';
 export type { Settings } from './transport.ts';

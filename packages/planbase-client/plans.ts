@@ -1,5 +1,5 @@
 import { isUnknownPath } from './causes.ts';
-import type { Http, Plan, Query, Schemas } from './contract.ts';
+import type { Http, Plan, PlanInput, Query, Schemas } from './contract.ts';
 import { knownErrors, PlanbaseError, type Result, take, toError } from './error.ts';
 import { planProperties } from './generated/types.ts';
 import { type CallOptions, pickOptions } from './options.ts';
@@ -13,6 +13,15 @@ import type { SearchOptions } from './search.ts';
 import type { Settings } from './transport.ts';
 
 export type StoredPlan = Schemas['PlanAtRevision'];
+
+/**
+ * The result of writing a plan that leaves something out. `plan` is the whole, stored plan. But if the response has no
+ * body, as for a token that may not read plans, it is the one that was sent.
+ */
+export interface WrittenPlan {
+  readonly plan: PlanInput;
+  readonly revision: number;
+}
 
 export interface WriteOptions extends CallOptions {}
 
@@ -52,7 +61,14 @@ async function takeStored<Body>(
   throw error;
 }
 
-type Edit = (plan: Plan) => Plan | void | Promise<Plan> | Promise<void>;
+/** Returns the result of a write, with the plan that was sent if the response has none. */
+async function takeWritten(result: Result<Plan | undefined>, sent: PlanInput): Promise<WrittenPlan> {
+  const { plan = sent, revision } = await takeStored(result);
+  return { plan, revision };
+}
+
+type Edit<Edited> = (plan: Plan) => Edited | void | Promise<Edited> | Promise<void>;
+type UpdateOptions = Partial<Omit<Precondition, 'idempotencyKey'>>;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -74,10 +90,12 @@ const looksLikePatch = (returned: object, plan: Readonly<Record<string, unknown>
   );
 
 /** Returns the plan to store. */
-async function applyEdit(plan: Plan, edit: Edit): Promise<Plan> {
+async function applyEdit(plan: Plan, edit: Edit<PlanInput>): Promise<PlanInput> {
   const before = JSON.stringify(plan);
   const edited = await edit(plan);
   if (edited?.objectType === 'plan') return edited;
+  // A plan need not state its type, but must have these properties.
+  if (edited?.planType && edited.planCostShares && edited.objectId === plan.objectId) return edited;
   // A callback that edits in place may return anything, as `(plan) => plan.benefits.pop()` does. So throw only if it
   // left the plan unchanged and returned what looks like a partial plan.
   if (isObject(edited) && JSON.stringify(plan) === before && looksLikePatch(edited, plan))
@@ -144,10 +162,13 @@ export class Plans {
     return searchPlans(this.#http, request, options);
   }
 
-  async create(plan: Plan, options: WriteOptions = {}): Promise<StoredPlan> {
+  /** Stores a new plan. */
+  create(plan: Plan, options?: WriteOptions): Promise<StoredPlan>;
+  /** The server supplies what the plan leaves out, such as `_org` and the IDs of its children. */
+  create(plan: PlanInput, options?: WriteOptions): Promise<WrittenPlan>;
+  async create(plan: PlanInput, options: WriteOptions = {}): Promise<WrittenPlan> {
     const init = { ...pickOptions(options), params: { header: toKeyHeader(options) }, body: plan };
-    const { revision } = await takeStored(await this.#http.POST('/v1/plans', init));
-    return { plan, revision };
+    return await takeWritten(await this.#http.POST('/v1/plans', init), plan);
   }
 
   /**
@@ -156,11 +177,10 @@ export class Plans {
    * @param edit changes the plan in place, or returns a new one
    * @param options with a `revision`, it fails rather than start over
    */
-  async update(
-    objectId: string,
-    edit: Edit,
-    options: Partial<Omit<Precondition, 'idempotencyKey'>> = {},
-  ): Promise<StoredPlan> {
+  update(objectId: string, edit: Edit<Plan>, options?: UpdateOptions): Promise<StoredPlan>;
+  /** A new plan may leave out what the server supplies. Its children then keep their stored IDs. */
+  update(objectId: string, edit: Edit<PlanInput>, options?: UpdateOptions): Promise<WrittenPlan>;
+  async update(objectId: string, edit: Edit<PlanInput>, options: UpdateOptions = {}): Promise<WrittenPlan> {
     // An idempotency key cannot work here. A repeated call would edit the result of the first call, and so send a
     // different write with the same key.
     if (pickOptions(options).idempotencyKey !== undefined)
@@ -176,12 +196,12 @@ export class Plans {
       // Check the problem type, not the status: a proxy may send its own 412 after the plan is stored.
       const isOutdated = result.error?.type === 'urn:planbase:problem:precondition-failed';
       if (!isOutdated || restarts === maxRestarts || options.revision !== undefined)
-        return { ...(await takeStored(result)), plan };
+        return await takeWritten(result, plan);
       await sleep(Math.random() * toDelayMs(restarts), options.signal ?? this.#signal);
     }
   }
 
-  /** Merges a partial plan, whose objects are matched by `objectId`. Returns no plan if the token may not read it. */
+  /** Merges a partial plan, whose objects are matched by `objectId`, code, or name. Returns no plan if the token may not read it. */
   async patch(
     objectId: string,
     patch: Schemas['PartialPlan'],

@@ -3,7 +3,7 @@ import { brief } from '../../../test/support/brief.ts';
 import { toConditionalLine } from './brief-line.ts';
 import { completeLine } from './read-line.ts';
 
-const terms = { org: 'a.example', maxBytes: 10_000, strict: false };
+const terms = { org: 'a.example', maxBytes: 10_000, strict: false, tidy: (plan) => plan };
 const toLine = (more, base?) => ({ plan: 'gold', org: '', base, input: JSON.stringify(brief('gold', more)) });
 const creationDate = '2020-02-02';
 const stored = {
