@@ -61,7 +61,10 @@ test('the recipe deletes one year of one organization, makes room in a full Redi
   expect(await deleteYear({ YEAR: '2025' })).toEqual(success);
   expect(await listYears(own)).toEqual([2026, 'none']);
   expect(await listYears(other)).toContain(2025);
-  expect(await deleteYear({ YEAR: '2025' })).toEqual(success);
+  // An operator's token, too, deletes only the plans of its own organization.
+  const operator = await token({ org: own.org, scope: 'plans:read plans:write plans:admin' });
+  expect(await deleteYear({ YEAR: '2025', TOKEN: operator })).toEqual(success);
+  expect(await listYears(other)).toContain(2025);
   await until('writes succeed again', 60_000, async () => (await create(other, {})) === 201);
   await until('the year is no longer quoted', 60_000, async () => (await countQuoted(2025)) === 0);
   expect(await countQuoted(2026)).toBe(1);
