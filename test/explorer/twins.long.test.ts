@@ -20,7 +20,6 @@ afterAll(async () => {
     await client.send('DELETE', `/v1/plans/${objectId}`, undefined, { 'if-match': '*' });
 });
 
-const shot = (name) => page.screenshot({ path: `/tmp/op-shots/${name}.png` });
 const open = (fragment: string) => page.goto(`${api}/explore#${fragment}`);
 const heading = (name: string) => page.getByRole('heading', { name, level: 1 }).waitFor();
 const link = (name: string) => page.getByRole('link', { name, exact: true });
@@ -46,13 +45,11 @@ test('each row opens its own plan, also after Back and a reload', async () => {
   await open(`list=all&q=${objectId}`);
   await signIn(page, mine.org, true);
   await link('Theirs').waitFor();
-  await shot('1-list');
   await link('Theirs').click();
   await heading('Theirs');
   await page.reload();
   await heading('Theirs');
   await account.getByText(theirs.org).waitFor();
-  await shot('2-sheet');
   await page.goBack();
   await link('Mine').click();
   await heading('Mine');
@@ -68,7 +65,6 @@ test("a selection has one organization's plans, and downloads those", async () =
     isChecked: false,
     isDisabled: true,
   });
-  await shot('3-selection');
   const downloading = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download: One row per plan' }).last().click();
   const path = join(makeFolder(), 'plans.xlsx');
@@ -97,7 +93,6 @@ test("a selection has one organization's plans, and downloads those", async () =
 test('an address without an organization asks whose plan it means', async () => {
   await open(`view=sheet&plan=${objectId}`);
   await heading('Whose plan do you mean?');
-  await shot('4-choose');
   await expectGoodView(page);
   await link(theirs.org).click();
   await heading('Theirs');
@@ -127,7 +122,6 @@ test('Activity links to the plan of a change, and undoes it there', async () => 
   expect(await row.getByRole('link', { name: 'Theirs 2' }).getAttribute('href')).toContain(
     `owner=${theirs.org}`,
   );
-  await shot('5-activity');
   await row.getByRole('button', { name: 'Undo this change' }).click();
   await untilNames('Mine', 'Theirs');
 });
@@ -136,7 +130,6 @@ test('Query shows a tree for each plan', async () => {
   await open(`view=query&request=${encodeURIComponent(JSON.stringify({ query: { term: { objectId } } }))}`);
   await page.getByRole('heading', { name: '2 hits in 2 plans' }).waitFor();
   for (const name of ['Mine', 'Theirs']) await page.locator('.tree').getByText(name).waitFor();
-  await shot('6-query');
   await page.locator('.plan-hits', { hasText: theirs.org }).getByText('Open this plan').click();
   await heading('Theirs');
 });
@@ -160,7 +153,6 @@ test('Pipeline traces a shared ID once an organization is chosen', async () => {
   await link('Pipeline').click();
   await trace();
   await page.getByText('Choose one in the account menu.').waitFor();
-  await shot('7-pipeline');
   expect(await link(objectId).getAttribute('href')).toContain(`owner=${theirs.org}`);
   await choose(theirs.org);
   await trace();
@@ -173,7 +165,6 @@ test('the chosen organization outlasts other views and a reload, until the user 
   await page.getByText(`1 plan. As an operator, you see the plans of ${theirs.org}.`).waitFor();
   await account.click();
   await link(mine.org).or(page.locator('.account a').nth(2)).first().waitFor();
-  await shot('8-menu');
   await expectGoodView(page);
   await link('Show all organizations').click();
   await page.getByText('you see the plans of all organizations').waitFor();
@@ -191,7 +182,6 @@ test('Files imports into the organization for which it has checked the file', as
   await page.getByText(/Plan 1 of plans.ndjson was skipped/).waitFor();
   await choose(mine.org);
   await page.getByText(`This import is for ${theirs.org}.`).waitFor();
-  await shot('9-files');
   await page.locator('button.go[type=submit]').click();
   await untilNames('Mine', 'Theirs 3');
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { type Name, parameters } from './parameters.ts';
-import { join, keepHousehold, parseQuery, split, toQuery } from './query.ts';
+import { join, keepHousehold, parseQuery, split, toLinkQuery, toQuery } from './query.ts';
 import { readShopper, writeShopper } from './shopper.ts';
 
 test('a name that is not in the table fails the type check, and is dropped from a link', () => {
@@ -65,4 +65,14 @@ test.each([
 test('a new search keeps the household and the language', () => {
   const kept = 'zipCode=77004&age=40&income=38000&lang=es';
   expect(`${keepHousehold(parseQuery(`${kept}&view=compare&plan=a&issuer=Cedar`))}`).toBe(kept);
+});
+
+test.each([
+  ['another view', { view: 'activity' }, 'view=activity&org=a'],
+  ['all organizations', { org: '' }, ''],
+  ['a plan', { plan: 'gold', owner: 'b' }, 'org=a&plan=gold&owner=b'],
+  ['no plan anymore', { plan: '', owner: 'b' }, 'org=a'],
+])('a link to %s has the right organization and owner', (_, changes, expected) => {
+  const linked = toLinkQuery(changes, parseQuery(), parseQuery('org=a&plan=silver&owner=c'));
+  expect(Object.fromEntries(linked)).toEqual(Object.fromEntries(parseQuery(expected)));
 });
