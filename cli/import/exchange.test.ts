@@ -80,6 +80,15 @@ test.each([
   expect([...store.plans.values()]).toEqual(before);
 });
 
+test('a plan that leaves out the ID of a child takes no part in an exchange', async () => {
+  const before = [makePlan('p', ['a']), makePlan('q', ['b'])];
+  const { store } = await replaceAll(before, [
+    makePlan('p', ['b']),
+    { ...makePlan('q', ['a']), benefits: [{}] },
+  ]);
+  expect([...store.plans.values()]).toEqual(before);
+});
+
 test('answers keep the line numbers of the file, however often the lines are sent', async () => {
   const owned = { status: 409, problem: { type: 'urn:planbase:problem:object-owned' } };
   const written = { status: 200, outcome: 'replaced' };

@@ -68,6 +68,19 @@ test('brief plans can be a whole market', async () => {
   await call('PATCH', '/v1/markets/TX/2026', { headers, body: { benchmarkPlans: [] } });
 });
 
+test("only a brief plan that differs withdraws the sources of its organization's market", async () => {
+  const { same } = await storePlan({ state: 'WY', planYear: 2027 });
+  const path = '/v1/markets/WY/2027';
+  const sources = [{ source: { publisher: 'CMS', landscape: 'unchecked' } }];
+  await call('PATCH', path, { headers, body: { sources } });
+  const readMarket = async () =>
+    (await call('GET', path, { headers: { authorization: headers.authorization } })).json();
+  await importPlans([same], '--replace');
+  expect((await readMarket()).sources).toEqual(sources);
+  await importPlans([{ ...same, planType: 'PPO' }], '--replace');
+  expect((await readMarket()).sources ?? []).toEqual([]);
+});
+
 test('the typed client returns the whole plan for a brief one', async () => {
   const { id, stored, same } = await storePlan();
   expect(stored).toEqual(await plans.get(id));
