@@ -35,7 +35,7 @@ export function identifyItems(tree: TreeNode, patch: JsonObject, stored: JsonObj
   const identified = copy(patch) as JsonObject;
   const identifying: Identifying = { statedIds: listStatedIds(tree, patch), faults: [] };
   identifyChildren(tree, identified, stored, '', identifying);
-  if (identifying.faults.length > 0) throw new UnclearItems(identifying.faults.slice(0, maxFaults));
+  if (identifying.faults.length > 0) throw new UnclearItems(identifying.faults);
   return identified;
 }
 
@@ -76,6 +76,7 @@ function identifyList(
   /** Where the patch first names each stored item, or each new one by its surest mark. */
   const named = new Map<JsonObject | string | undefined, string>();
   for (const { item, pointer } of items) {
+    if (faults.length >= maxFaults) return;
     if (item['objectId'] === undefined) {
       const marks = listWantedMarks(node, item).filter((mark) => mark !== undefined);
       const matches = marks.map((mark) => groups.get(mark)).find((group) => group !== undefined) ?? [];
