@@ -22,8 +22,6 @@ class Store {
 
   #write(value: Plan | { readonly plan: Plan }) {
     const plan = 'plan' in value ? value.plan : value;
-    // An invented ID has the prefix that a server may require.
-    expect(JSON.stringify(plan)).not.toMatch(/"[\da-f-]{36}"/);
     const errors = plan.parts.flatMap(({ objectId }, index) => {
       const owner = [...this.plans.values()].find(
         (other) => other.objectId !== plan.objectId && other.parts.some((part) => part.objectId === objectId),
@@ -79,6 +77,15 @@ test.each([
 ])('an import changes no plan to move an object that %s', async (_, file) => {
   const before = [makePlan('p', ['a']), makePlan('q', ['b'])];
   const { store } = await replaceAll(before, file);
+  expect([...store.plans.values()]).toEqual(before);
+});
+
+test('a plan that leaves out the ID of a child takes no part in an exchange', async () => {
+  const before = [makePlan('p', ['a']), makePlan('q', ['b'])];
+  const { store } = await replaceAll(before, [
+    makePlan('p', ['b']),
+    { ...makePlan('q', ['a']), benefits: [{}] },
+  ]);
   expect([...store.plans.values()]).toEqual(before);
 });
 

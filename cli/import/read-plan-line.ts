@@ -1,5 +1,6 @@
 // This is the command's only direct import from the server's handlers. A dry run and `publish` need it to refuse
 // exactly the lines that the API refuses.
+import { withoutStaleTexts } from '../../insurance/rules/care/stale-texts.ts';
 import {
   type BriefLine,
   completeLine,
@@ -14,19 +15,30 @@ import { maxLineBytes } from './sender.ts';
 /** The default of `BODY_BYTES`. */
 const maxPlanBytes = 1_048_576;
 
+const toTerms = (org: string | undefined, maxBytes: number) => ({
+  org,
+  maxBytes,
+  tidy: withoutStaleTexts,
+});
+
 /** Finds what a brief plan leaves out. */
 export interface Supplier {
-  /** Returns the stored plan that a line would replace. */
-  readStored(objectId: string): Promise<Plan | undefined>;
+  /**
+   * Returns the stored plan that a line would replace.
+   *
+   * @param org the one that the line states
+   */
+  readStored(objectId: string, org?: string): Promise<Plan | undefined>;
   /** Returns the organization of a new plan that states none. */
-  findOrg(): Promise<string>;
+  findOrg(): Promise<string | undefined>;
 }
 
 /** Validates a line locally, with the API's default size limit, as a new plan. A brief plan is completed as one of `org`. */
 export function acceptLine(bytes: Uint8Array | undefined, org?: string): WholeLine {
-  const given = readLine(bytes, maxPlanBytes);
+  const terms = toTerms(org, maxPlanBytes);
+  const given = readLine(bytes, terms);
   const read =
-    'brief' in given ? completeLine(given.brief, undefined, { org, maxBytes: maxPlanBytes }) : given;
+    'brief' in given ? completeLine(given.brief, undefined, terms) : given;
   if ('refused' in read || !read.document.hasMistakes) return read;
   const refused = refuseMistakes(JSON.parse(read.document.body), undefined);
   return refused === undefined ? read : { refused };
@@ -44,7 +56,7 @@ export function explainMistakes(plan: Plan, stored: Plan | undefined): string | 
  * @param supplier not needed if the line's plan is whole
  */
 export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Supplier) {
-  const given = readLine(bytes, maxLineBytes);
+  const given = readLine(bytes, toTerms(undefined, maxLineBytes));
   const read = 'brief' in given ? await complete(given.brief, supplier) : given;
   if ('refused' in read) return { problem: explain(read.refused.body) };
   const { plan: objectId, base, body, objects } = read.document;
@@ -53,12 +65,13 @@ export async function readPlanLine(bytes: Uint8Array | undefined, supplier?: Sup
     objectId,
     objects,
     revision: Number(base),
+    statesOrg: ('brief' in given ? given.brief : read.document).org !== '',
     plan: body === '' ? undefined : (JSON.parse(body) as Plan),
   };
 }
 
 async function complete(brief: BriefLine, supplier: Supplier | undefined) {
-  const stored = await supplier?.readStored(brief.plan);
+  const stored = await supplier?.readStored(brief.plan, brief.org || undefined);
   const org = brief.org || stored?._org || (await supplier?.findOrg());
-  return completeLine(brief, stored && { body: JSON.stringify(stored) }, { org, maxBytes: maxLineBytes });
+  return completeLine(brief, stored && { body: JSON.stringify(stored) }, toTerms(org, maxLineBytes));
 }

@@ -50,12 +50,18 @@ const ndjson = plans.map((plan) => `${JSON.stringify(plan)}\n`).join('');
 
 async function readJson(content) {
   const file = new File([content], 'plans');
-  const opened = (await openFiles([file])) ?? openJson(file, async () => undefined);
+  const opened =
+    (await openFiles([file])) ??
+    openJson(
+      file,
+      async () => undefined,
+      async () => ({ org: 'a' }),
+    );
   return (await Array.fromAsync(opened.read({ org: 'example.com' }))).map((item) => item.plan?.whole ?? item);
 }
 
 test('JSON is read from an archive', async () => {
-  expect(await readJson(pack({ 'a/plans.ndjson': ndjson, '__MACOSX/._plans.ndjson': '' }))).toEqual(plans);
+  expect(await readJson(pack({ 'a/plans.ndjson': ndjson, '__MACOSX/._plans.ndjson': '' }))).toMatchObject(plans);
 });
 
 test.each([

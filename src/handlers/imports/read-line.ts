@@ -62,10 +62,10 @@ const jsonMessages: JsonMessages = {
 /** Returns the plan of a line, or why the line is rejected. A brief line still needs `completeLine`. */
 export function readLine(
   bytes: Uint8Array | undefined,
-  maxBytes: number,
+  terms: WriteTerms,
 ): WholeLine | { readonly brief: BriefLine } {
   if (bytes === undefined)
-    return { refused: problem('body-too-large', { detail: `The line exceeds ${maxBytes} bytes.` }) };
+    return { refused: problem('body-too-large', { detail: `The line exceeds ${terms.maxBytes} bytes.` }) };
   const parsed = parseJson(bytes, jsonMessages);
   if ('detail' in parsed) return { refused: problem('malformed-body', { detail: parsed.detail }) };
   const { value } = parsed;
@@ -89,7 +89,7 @@ export function readLine(
     hasMistakes: findMistakes(input).length > 0,
   };
   if (isBrief(input)) return { brief: { ...line, org: input._org ?? '', input: JSON.stringify(input) } };
-  return toWholeLine(line, input, undefined, { org: undefined, maxBytes });
+  return toWholeLine(line, input, undefined, terms);
 }
 
 /** Returns why a line is rejected if its plan has a mistake that the `stored` plan lacks. */
