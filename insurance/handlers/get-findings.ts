@@ -3,6 +3,7 @@ import { acquireSlot } from '../../src/handlers/limits.ts';
 import { notFound } from '../../src/handlers/problems.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Handlers } from '../../src/routes/generated/handlers.ts';
+import type { Caller } from '../../src/store/caller.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { checkPlan } from '../rules/checks/check-plan.ts';
 import { findDesignLaw } from '../rules/checks/design-law.ts';
@@ -14,17 +15,17 @@ const maxFindings = 200;
 export const getFindings: Handlers<Context>['getFindings'] = async (request, context) => {
   const caller = toCaller(context, request.principal);
   using _slot = acquireSlot(context, 'searches', request);
-  const read = async (objectId: string) => {
-    const stored = await readPlan(context.store, caller, objectId);
+  const read = async (reader: Caller, objectId: string) => {
+    const stored = await readPlan(context.store, reader, objectId);
     // The commit stores only valid plans.
     return stored && { revision: Number(stored.revision), plan: JSON.parse(stored.body) as Plan };
   };
-  const own = await read(request.params.objectId);
+  const own = await read(caller, request.params.objectId);
   if (own === undefined) return notFound();
   const variants = [own];
   // One at a time, so that other requests get a turn between large plans.
   for (const objectId of listSiblingIds(own.plan)) {
-    const sibling = await read(objectId);
+    const sibling = await read({ org: own.plan._org, all: false }, objectId);
     if (sibling !== undefined && toPlanKey(sibling.plan) === toPlanKey(own.plan)) variants.push(sibling);
   }
   const findings = checkPlan(variants.map(({ plan }) => plan));

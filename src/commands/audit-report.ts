@@ -1,6 +1,8 @@
+import { fromDocumentId, toId } from '../keys.ts';
 import type { RequestedRepairs } from '../maintenance/audit/audit-repair.ts';
 import type { AuditProgress } from '../maintenance/audit/compare.ts';
 import { type Counts, type Finding, kinds } from '../maintenance/audit/finding.ts';
+import { describePlan, type PlanName } from '../store/name-plans.ts';
 import { ProgressBar } from './progress-bar.ts';
 
 const maxPrinted = 1_000;
@@ -29,10 +31,13 @@ export class AuditReport {
     this.#bar.at({ done, total, text: `${labels[part]}  ${done} of ${total}` });
   }
 
-  async finding(finding: Finding): Promise<void> {
+  /** @param name reads the ID and the organization of a plan by its key */
+  async finding(finding: Finding, name: (key: string) => Promise<PlanName>): Promise<void> {
     this.#findings++;
-    if (this.#findings <= this.#max)
-      await this.#print(this.#json ? JSON.stringify(finding) : toText(finding));
+    if (this.#findings > this.#max) return;
+    const { plan, objectId, routing } = finding;
+    const named = { ...finding, ...(await name(plan)), objectId: objectId && toId(fromDocumentId(objectId)) };
+    await this.#print(this.#json ? JSON.stringify(named) : toText(named, routing !== plan));
   }
 
   requested({ plans, revisions, removed, unremovable, remaining }: RequestedRepairs): void {
@@ -113,11 +118,12 @@ export class AuditReport {
   }
 }
 
-function toText({ kind, plan, objectId, routing, expected, found }: Finding): string {
+function toText(finding: Finding & PlanName, isMisrouted: boolean): string {
+  const { kind, objectId, routing, expected, found } = finding;
   const parts = [
-    `plan ${JSON.stringify(plan)}`,
+    describePlan(finding),
     ...(objectId === undefined ? [] : [`object ${JSON.stringify(objectId)}`]),
-    ...(routing === plan ? [] : [`routed by ${JSON.stringify(routing)}`]),
+    ...(isMisrouted ? [`routed by ${JSON.stringify(routing)}`] : []),
     ...(expected === undefined ? [] : [`expected ${expected}`]),
     ...(found === undefined ? [] : [`found ${found}`]),
   ];

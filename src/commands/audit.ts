@@ -6,6 +6,7 @@ import { findMisplacedIndices } from '../maintenance/audit/placement.ts';
 import { withEngines } from '../roles/engines.ts';
 import { readHorizon } from '../store/indexing/audit.ts';
 import { forgetHistoryLoss } from '../store/indexing/index-loss.ts';
+import { namePlan } from '../store/name-plans.ts';
 import { AuditReport } from './audit-report.ts';
 import { defineCommand, exitCodes, UsageError } from './command.ts';
 import { withStoreConfig } from './with-config.ts';
@@ -59,7 +60,7 @@ async function run(
       signal,
       onFinding(finding, index) {
         repair.add(finding, index);
-        return report.finding(finding);
+        return report.finding(finding, (key) => namePlan(deps.store, key));
       },
       onProgress: (progress) => report.progress(progress),
     });

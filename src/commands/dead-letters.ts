@@ -107,9 +107,9 @@ async function redriveAll(store: Store, queue: string | undefined): Promise<bool
   return true;
 }
 
-const headings = `${'id'.padEnd(32)}  ${'last attempt'.padEnd(24)}  queue  attempts  plan  reason`;
+const headings = `${'id'.padEnd(32)}  ${'last attempt'.padEnd(24)}  queue  attempts  plan  organization  reason`;
 
-function toLine({ id, queue, plan, attempts, lastMs, reason }: StoredDeadLetter): string {
-  const what = [id, new Date(lastMs).toISOString(), queue, `${attempts}×`, plan ?? '-'];
+function toLine({ id, queue, plan, org, attempts, lastMs, reason }: StoredDeadLetter): string {
+  const what = [id, new Date(lastMs).toISOString(), queue, `${attempts}×`, plan ?? '-', org ?? '-'];
   return `${what.join('  ')}  ${reason}`;
 }

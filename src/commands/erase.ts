@@ -16,7 +16,10 @@ export const erase = defineCommand(
       'first to erase all of it. Run it while the Planbase processes are running, with Elasticsearch credentials that ' +
       'may delete from the history. See docs/operate/backup.md.',
     options: {
-      plan: { value: 'ID', text: 'The revisions of the plan with this objectId.' },
+      plan: {
+        value: 'ID',
+        text: 'The revisions of the plan with this objectId. If several organizations have had one, add --org.',
+      },
       org: { value: 'ORG', text: 'The revisions of this organization.' },
       'older-than': {
         value: 'DAYS',
@@ -25,7 +28,7 @@ export const erase = defineCommand(
       write: { text: 'Erase them. Without it, the command only counts them.' },
     },
     exitCodes:
-      '0 done; 1 some revisions cannot be erased yet; 2 invalid options; 3 an engine is unreachable or refuses; 130 interrupted.',
+      '0 done; 1 some revisions cannot be erased yet, or --org is needed; 2 invalid options; 3 an engine is unreachable or refuses; 130 interrupted.',
     examples: ['erase --plan gold', 'erase --org example.com --write', 'erase --older-than 2555 --write'],
   },
   ({ values, env }) => {

@@ -12,6 +12,7 @@ import {
   requestRebuild,
   toState,
 } from '../store/indexing/rebuild.ts';
+import { describePlan, namePlan } from '../store/name-plans.ts';
 import { defineCommand, exitCodes } from './command.ts';
 import { ProgressBar } from './progress-bar.ts';
 import { withStoreConfig } from './with-config.ts';
@@ -59,7 +60,7 @@ export const rebuild = defineCommand(
           if (id === undefined) return exitCodes.failure;
           const ended = await follow(store, id, bar, signal);
           if (ended === undefined) return exitCodes.interrupted;
-          printResult(ended, json);
+          await printResult(store, ended, json);
           return ended.outcome === (abandon ? 'abandoned' : 'finished')
             ? exitCodes.success
             : exitCodes.failure;
@@ -130,9 +131,9 @@ async function follow(
   return undefined;
 }
 
-function printResult(ended: Rebuild, json: boolean): void {
+async function printResult(store: Store, ended: Rebuild, json: boolean): Promise<void> {
   if (json) {
-    console.log(JSON.stringify(describe(ended)));
+    console.log(JSON.stringify(await describe(store, ended)));
     return;
   }
   const { id, outcome, generation, reason, total, beganMs, endedMs, rejections, tooManyRejections } = ended;
@@ -141,7 +142,7 @@ function printResult(ended: Rebuild, json: boolean): void {
   console.log(`Rebuild ${id} of ${total} plans ${verbs[outcome ?? 'failed']}${why}; ${seconds.toFixed(1)} s`);
   for (const rejection of rejections) {
     console.log(
-      `rejected: plan ${JSON.stringify(rejection.plan)} at ${rejection.revision}: ${rejection.reason}`,
+      `rejected: ${describePlan(await namePlan(store, rejection.plan))} at ${rejection.revision}: ${rejection.reason}`,
     );
   }
   if (tooManyRejections) console.log('… and more');

@@ -1,6 +1,8 @@
 /** Reads how revisions follow each other, without their plans, as of the last refresh. Throws `Failure('unavailable')`. */
+
 import type { Search } from './client.ts';
 import type { HistoryDocument, HistorySummary } from './history-index.ts';
+import { hasPlanId } from './history-index.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
 /** A revision's place among the commits of the whole store. */
@@ -54,9 +56,9 @@ export async function* readCommits(search: Search, after: number, upTo: number):
   }
 }
 
-/** Returns all revisions of these plans. This reads their sources, because `base` is stored nowhere else. */
-export async function readSummaries(search: Search, plans: readonly string[]): Promise<HistorySummary[]> {
-  const request = { size: 500, query: { terms: { plan: [...plans] } }, _source_excludes: ['body'] };
+/** Returns all revisions of the plans with these IDs. It reads their sources, because only those have `base`. */
+export async function readSummaries(search: Search, ids: readonly string[]): Promise<HistorySummary[]> {
+  const request = { size: 500, query: hasPlanId(ids, undefined), _source_excludes: ['body'] };
   const summaries: HistorySummary[] = [];
   for await (const hits of readPages(search, request))
     summaries.push(...hits.flatMap(({ _source }) => _source ?? []));

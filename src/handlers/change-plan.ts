@@ -5,6 +5,7 @@ import type { Plan } from '../plan/types.ts';
 import { Json, problem } from '../routes/answer.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
 import { checkPlan, type Fault } from '../routes/generated/validators.js';
+import { narrowTo } from '../store/caller.ts';
 import { commit } from '../store/commit.ts';
 import { readPlan } from '../store/reads.ts';
 import type { StoredPlan } from '../store/stored-plan.ts';
@@ -26,6 +27,8 @@ type Refused<Name extends Operation> = Extract<
 
 /** A change that is calculated from the stored plan: a patch or an undo. */
 interface Change<Name extends Operation> {
+  /** The plan's organization, if the change implies it, as the revision that an undo names does. */
+  readonly org?: string;
   /** The requested change, which tells a retry from a different request with the same idempotency key. */
   readonly content: object;
   /** Bytes of other plans that the request has in memory. */
@@ -46,13 +49,13 @@ interface Change<Name extends Operation> {
 export async function changePlan<Name extends Operation>(
   context: Context,
   request: ChangeRequest,
-  { content, heldBytes, apply }: Change<Name>,
+  { org, content, heldBytes, apply }: Change<Name>,
 ) {
   const { principal } = request;
   const plan = request.params.objectId;
-  const caller = toCaller(context, principal);
+  const caller = narrowTo(toCaller(context, principal), org);
   const preferences = parsePreferences(request.headers.prefer);
-  const change = toChange(context, request, preferences, content);
+  const change = { ...toChange(context, request, preferences, content), caller };
   const endsMs = performance.now() + context.commitDeadlineMs;
   // A small patch can load a large plan, so the old and the new plan count against the memory budget for bodies.
   using reservation = context.bodies.open(ownerOf(principal));

@@ -1,14 +1,16 @@
 import type { Principal } from '../auth/principal.ts';
 import { disconnected } from '../lib/in-turns.ts';
 import { ownerOf } from '../limits/shared-limit.ts';
-import { type Client, type Context, type Limits, toCaller } from './context.ts';
+import { type Client, type Context, type Limits, seesAllOrgs, toCaller } from './context.ts';
 import { tooMany, tooManyInTotal } from './too-many.ts';
 
 /**
  * Returns the key by which limits count a caller: its organization, or its subject if it has none or may see all plans.
  */
 export function chargedTo(context: Context, principal: Principal): string {
-  const { all } = toCaller(context, principal);
+  // The header `Organization` changes nothing here: an operator must not use up the limits of its token's organization.
+  const { isAnonymous } = toCaller(context, principal);
+  const all = !isAnonymous && seesAllOrgs(context, principal);
   return ownerOf(all ? { ...principal, org: undefined } : principal);
 }
 

@@ -73,6 +73,8 @@ function parsePreference(text: string): [name: string, value: string] {
 
 interface PlanRevision {
   readonly plan: string;
+  /** The plan's key, if it differs from the ID. */
+  readonly key?: string;
   readonly revision: string;
 }
 
@@ -138,9 +140,9 @@ async function waitForState(
   const endsMs = performance.now() + waitMs;
   // The request holds one slot, so it waits for one plan at a time. It starts with the last plan, because once that is
   // searchable, the others usually are, too.
-  for (const { plan, revision } of written.toReversed()) {
+  for (const { plan, key = plan, revision } of written.toReversed()) {
     const leftMs = Math.max(endsMs - performance.now(), 0);
-    const state = await waits.untilSearchable(caller, plan, revision, leftMs, [closing, signal]);
+    const state = await waits.untilSearchable(caller, key, revision, leftMs, [closing, signal]);
     if (state !== 'searchable') return state;
   }
   return 'searchable';

@@ -10,9 +10,6 @@ import { toResult } from './change-plan.ts';
 /**
  * Applies the inverse of a revision's change to the current plan.
  *
- * Other writes are checked for object IDs that are reserved for another organization (`reserved-ids.ts`). An undo skips
- * that check, because it only restores IDs that the plan has had before.
- *
  * @param before the plan before that revision
  */
 export function reverse(

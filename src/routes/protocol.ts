@@ -117,13 +117,17 @@ export function protocol(options: ProtocolOptions) {
           throw new HttpProblemError('not-acceptable', { detail: `Accept one of ${mediaTypes.join(', ')}.` });
         },
       }),
-      parameters: (declared: readonly Parameter[]) => ({
-        beforeHandle({ call, request, params }) {
-          readParameters(call, declared, decodePath(call.target.path ?? '', request.url, params), request);
-          if (call.principal?.isAnonymous) refusePrivateParameters(call, realm);
-          if (isElasticPath(call.target.path ?? '')) refuseBodyOfGet(call);
-        },
-      }),
+      parameters: (declared: readonly Parameter[]) => {
+        const takesOrg = declared.some((each) => each.in === 'header' && each.name === 'organization');
+        return {
+          beforeHandle({ call, request, params, set }) {
+            readParameters(call, declared, decodePath(call.target.path ?? '', request.url, params), request);
+            if (takesOrg) readNamedOrg(call, set as ResponseState);
+            if (call.principal?.isAnonymous) refusePrivateParameters(call, realm);
+            if (isElasticPath(call.target.path ?? '')) refuseBodyOfGet(call);
+          },
+        };
+      },
       requestBody: (declared: RequestBody) => ({
         async beforeHandle({ call, request, set }) {
           if (call.mediaType === undefined) return;
@@ -153,6 +157,17 @@ export function protocol(options: ProtocolOptions) {
       if (call === undefined || call.isAnswered) return;
       return call.target.write(call, set, answerTo(error, call));
     });
+}
+
+/** Adds the organization in the header `Organization` to the principal, and tells caches that the header matters. */
+function readNamedOrg(call: Call, { headers }: ResponseState): void {
+  const { vary } = headers;
+  if (call.method === 'GET' || call.method === 'HEAD')
+    headers['vary'] = vary === undefined ? 'Organization' : `${vary}, Organization`;
+  const encoded = call.headers['organization'];
+  // Decoding cannot throw, because the contract accepts only valid percent-encoding.
+  if (typeof encoded === 'string' && call.principal !== undefined)
+    call.principal = { ...call.principal, namedOrg: decodeURIComponent(encoded) };
 }
 
 /** @throws {HttpProblemError} 401 if the request has a parameter that the contract does not make public */

@@ -16,5 +16,8 @@ export interface Caller {
  * the plan that it writes. Returns the caller unchanged if `org` is undefined, or is only a label.
  */
 export function narrowTo(caller: Caller, org: string | undefined): Caller {
-  return caller.all && org !== undefined && !caller.hasOneIdSpace ? { org, all: false } : caller;
+  return org !== undefined && goesByOrg(caller) ? { org, all: false } : caller;
 }
+
+/** Returns whether the `_org` of a written plan says whose plan the caller means. */
+export const goesByOrg = ({ all, hasOneIdSpace }: Caller): boolean => all && !hasOneIdSpace;

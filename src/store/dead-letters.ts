@@ -2,6 +2,7 @@ import { inGroups } from '../lib/groups.ts';
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
+import { namePlan } from './name-plans.ts';
 
 /**
  * The index that a dead letter was meant for. Letters for the history do not come from RabbitMQ, except those that a
@@ -22,7 +23,7 @@ export interface DeadLetterSummary {
   readonly firstMs: number;
   readonly lastMs: number;
   readonly storedMs: number;
-  /** Absent if the message names no plan. */
+  /** The plan's key; absent if the message names no plan. */
   readonly plan?: string;
   /** Decimal digits; absent if the message names no revision. */
   readonly revision?: string;
@@ -41,6 +42,10 @@ export interface StoredMessage {
 
 /** A dead letter in the store. */
 export interface StoredDeadLetter extends DeadLetterSummary {
+  /** The plan's ID; absent if the message names no plan. */
+  readonly plan?: string;
+  /** The organization whose plan a redrive would index; absent if that plan has been deleted and forgotten. */
+  readonly org?: string;
   /** A sequence number that orders letters by when they were stored. */
   readonly number: string;
   /** Always false, because a redriven letter is removed at once. It exists for `dead-letters list --json`. */
@@ -81,7 +86,9 @@ export async function listDeadLetters(
   const answer = (await mapRedisErrors(
     call(store, 'list_dead_letters', queue ?? '', after, limit),
   )) as string[];
-  return inGroups(answer, 2).map(([number = '', summary = '']) => toLetter(number, summary));
+  return Promise.all(
+    inGroups(answer, 2).map(([number = '', summary = '']) => toLetter(store, number, summary)),
+  );
 }
 
 /** Reads a letter with its message. Throws `Failure('unavailable')`. */
@@ -94,7 +101,7 @@ export async function readDeadLetter(
   );
   if (!number || !summary || !message) return undefined;
   // The cast is safe, because Planbase itself stored this JSON.
-  return { ...toLetter(number, summary), message: JSON.parse(message) as StoredMessage };
+  return { ...(await toLetter(store, number, summary)), message: JSON.parse(message) as StoredMessage };
 }
 
 /**
@@ -136,9 +143,9 @@ export async function dropDeadLetter(store: Store, id: string): Promise<boolean>
   return (await mapRedisErrors(call(store, 'drop_dead_letter', id))) === 1;
 }
 
-/** The cast is safe, because Planbase itself stored the summary. */
-const toLetter = (number: string, summary: string): StoredDeadLetter => ({
-  ...(JSON.parse(summary) as DeadLetterSummary),
-  number,
-  redriving: false,
-});
+async function toLetter(store: Store, number: string, text: string): Promise<StoredDeadLetter> {
+  // The cast is safe, because Planbase itself stored the summary.
+  const summary = JSON.parse(text) as DeadLetterSummary;
+  const name = summary.plan === undefined ? {} : await namePlan(store, summary.plan);
+  return { ...summary, ...name, number, redriving: false };
+}

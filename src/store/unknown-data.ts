@@ -10,8 +10,8 @@ const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/
 /** The first part of every key in PROTOCOL.md, and `holdings`, which a store of format 1 or 2 may have left. */
 export const keyKinds = words(`
   awaited backfill body buckets changes claims commit dead-letter dead-letters drift drugs failed gauges holdings
-  idempotency idempotency-keys lease leaving losses lost markets objects pauses pending plan plans positions reasons
-  rebuild rebuilds rejections repair reserved settings state turns`);
+  idempotency idempotency-keys lease leaving losses lost markets objects pauses pending plan plans positions qualified
+  reasons rebuild rebuilds rejections repair reserved settings state turns`);
 
 /** The known fields of the hashes that a backup reads field by field. `redrive` comes from store formats 1 and 2. */
 const hashFields = new Map([

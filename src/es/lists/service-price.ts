@@ -18,6 +18,11 @@ interface Priced extends Omit<ServicePrice, 'serviceCopay'> {
   readonly deductible?: number;
 }
 
+interface Listed {
+  readonly objectId: string;
+  readonly _org: string;
+}
+
 /**
  * Returns the price by which `serviceCopay` sorts each of these plans: the lowest of the services that the filter selects,
  * or in descending order the highest. Throws like `readHits`.
@@ -26,9 +31,30 @@ export async function readServicePrices(
   search: Search,
   filter: PlanFilter,
   isDescending: boolean,
-  planIds: readonly string[],
+  plans: readonly Listed[],
+  bounds: PageBounds,
+): Promise<ReadonlyMap<Listed, ServicePrice>> {
+  const prices = new Map<Listed, ServicePrice>();
+  // A request finds one price for each ID. So plans of several organizations with the same ID need a request each.
+  for (let sameIds = [...Map.groupBy(plans, ({ objectId }) => objectId).values()]; sameIds.length > 0; ) {
+    const distinct = sameIds.flatMap((each) => each.slice(0, 1));
+    const found = await readByPlanId(search, filter, isDescending, distinct, bounds);
+    for (const plan of distinct) prices.set(plan, found.get(plan.objectId) ?? {});
+    sameIds = sameIds.flatMap((each) => (each.length > 1 ? [each.slice(1)] : []));
+  }
+  return prices;
+}
+
+async function readByPlanId(
+  search: Search,
+  filter: PlanFilter,
+  isDescending: boolean,
+  plans: readonly Listed[],
   bounds: PageBounds,
 ): Promise<ReadonlyMap<string, ServicePrice>> {
+  const ofPlans = [...Map.groupBy(plans, ({ _org }) => _org)].map(([org, listed]) => ({
+    bool: { filter: [...ofOrg(org), { terms: { planId: listed.map(({ objectId }) => objectId) } }] },
+  }));
   const own = ofOrg(filter.org);
   const service = hasChild('linkedService', { bool: { filter: [...own, ...selectedService(filter)] } });
   const shares = [
@@ -42,7 +68,7 @@ export async function readServicePrices(
   ]);
   const { items } = await readHits<Priced>(search, bounds, {
     index: search.names.plans,
-    query: { bool: { filter: [{ terms: { planId: [...planIds] } }, ...own, selected] } },
+    query: { bool: { filter: [anyOf(ofPlans), ...own, selected] } },
     sort: [{ copay: { order: isDescending ? 'desc' : 'asc' } }, { objectId: 'asc' }],
     // Keep only the first hit of each plan.
     collapse: { field: 'planId' },

@@ -11,7 +11,7 @@ const caller = { org: undefined, all: true };
 /** A feed with the changes 1 to 5 in memory, of 100 kB each. */
 const feed = new Feed({} as Store, 1_000_000);
 const run = [1, 2, 3, 4, 5].map((revision) => entry(revision, revision - 1, 'p', `"${'x'.repeat(100_000)}"`));
-feed.restart({ run, plans: [], position: 5, sentMs: Number.POSITIVE_INFINITY });
+feed.restart({ run, plans: [], position: 5, sentMs: Number.POSITIVE_INFINITY, hasQualifiedKeys: false });
 
 test.each([
   ['expired', { leftS: 0.01 }],

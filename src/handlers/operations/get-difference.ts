@@ -1,6 +1,7 @@
 import { findDifference } from '../../plan/document/difference.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
+import { narrowTo } from '../../store/caller.ts';
 import { readPlan } from '../../store/reads.ts';
 import { type Context, toCaller } from '../context.ts';
 import { findBase } from '../find-base.ts';
@@ -30,8 +31,11 @@ export const getDifference: Handlers<Context>['getDifference'] = async (request,
   }
   const revision = Number(later.revision);
   let earlier: typeof later | undefined;
-  if (other !== undefined) earlier = await readPlan(context.store, caller, other);
-  else if (from !== undefined) earlier = await findRevision(context, caller, objectId, from);
+  // A caller who sees all organizations means the plan's own in `with`, if that has the ID.
+  if (other !== undefined)
+    earlier = await readPlan(context.store, caller.all ? { ...caller, org: later.org } : caller, other);
+  else if (from !== undefined)
+    earlier = await findRevision(context, narrowTo(caller, later.org), objectId, from);
   else {
     const written = 'operation' in later ? later : await findRevision(context, caller, objectId, revision);
     if (written === undefined)

@@ -1,6 +1,6 @@
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readRevisionsAfter } from '../../store/feed/manifest.ts';
-import { type Context, toCaller } from '../context.ts';
+import { type Context, seesAllOrgs, toCaller } from '../context.ts';
 import { decodeCursor, encodeCursor, toNext } from '../cursor.ts';
 import { acquireSlot } from '../limits.ts';
 import { encodePosition, revisionForm } from '../revision-names.ts';
@@ -18,7 +18,10 @@ export const getManifest: Handlers<Context>['getManifest'] = async (request, con
     after,
     query.limit + 1,
   );
-  const items = plans.slice(0, query.limit);
+  const showsOrgs = seesAllOrgs(context, principal);
+  const items = plans
+    .slice(0, query.limit)
+    .map(({ org, ...plan }) => ({ ...plan, ...(showsOrgs && { _org: org }) }));
   const cursor = plans.length > items.length ? encodeCursor(list, `${items.at(-1)?.revision}`) : undefined;
   const next = toNext('/v1/manifest', query, cursor);
   return {

@@ -4,6 +4,7 @@ import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
 import { type CachedRead, readThroughCache } from '../../store/cache/read-through-cache.ts';
 import { type Context, toCaller } from '../context.ts';
 import { findAsOf } from '../find-as-of.ts';
+import { toHistoryCaller } from '../history-caller.ts';
 import { acquireSlot } from '../limits.ts';
 import { notFound, preconditionFailed } from '../problems.ts';
 import { toPublicCopy } from '../public-copy.ts';
@@ -62,8 +63,8 @@ async function getPlanAsOf(atMs: number, request: Requests['getPlan'], context: 
   if (Number.isNaN(atMs)) {
     return problem('malformed-parameter', { detail: 'Write `asOf` like 2026-03-01T00:00:00Z.' });
   }
-  const caller = toCaller(context, principal);
   using _slot = acquireSlot(context, 'searches', request);
+  const caller = await toHistoryCaller(context, toCaller(context, principal), objectId, signal);
   const result = await findAsOf(context, caller, objectId, atMs, signal);
   if ('refused' in result) return result.refused;
   const { found } = result;

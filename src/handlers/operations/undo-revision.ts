@@ -15,6 +15,7 @@ export const undoRevision: Handlers<Context>['undoRevision'] = async (request, c
   const { undone, found } = states;
   const base = 'base' in found ? found.base : undefined;
   return changePlan<'undoRevision'>(context, request, {
+    org: undone.org,
     content: { undo: request.params.revision },
     heldBytes: (undone.body?.length ?? 0) + (base?.body?.length ?? 0),
     apply(current, strict) {

@@ -164,17 +164,17 @@ export async function addLaterHighlights(
 ): Promise<readonly RawHit[]> {
   if (planSearch.laterHighlights.length === 0) return hits;
   const { timeoutMs, terminateAfter } = planSearch.search;
-  const marked = new Map<string, RawHit>();
+  // Plans of two organizations can have the same ID, but never the same revision.
+  const marked = new Map<number, RawHit>();
   try {
     const { should, highlight } = toSecondSearch(planSearch);
     if (should.length === 0) return hits;
-    const ids = hits.map(({ _id }) => _id);
-    for (const values of inGroups(ids, countHitsAtOnce(should))) {
+    for (const revisions of inGroups(hits.map(readRevision), countHitsAtOnce(should))) {
       const found = await send({
         query: planSearch.compilation.scopeHits({
-          bool: { filter: [{ ids: { values: [...values] } }], should },
+          bool: { filter: [{ terms: { revision: [...revisions] } }], should },
         }),
-        size: values.length,
+        size: revisions.length,
         sort: [{ planId: { order: 'asc' } }],
         fetch: { _source: false, docvalue_fields: ['revision'] },
         ...(highlight && { highlight }),
@@ -182,7 +182,7 @@ export async function addLaterHighlights(
         timeoutMs,
         terminateAfter,
       });
-      for (const hit of found.hits.hits) marked.set(hit._id, hit);
+      for (const hit of found.hits.hits) marked.set(readRevision(hit), hit);
     }
   } catch (error) {
     if (!(error instanceof TooCostlyError)) throw error;
@@ -190,8 +190,8 @@ export async function addLaterHighlights(
     return hits;
   }
   return hits.map((hit) => {
-    const again = marked.get(hit._id);
-    if (again === undefined || readRevision(again) !== readRevision(hit)) {
+    const again = marked.get(readRevision(hit));
+    if (again === undefined) {
       warnings.push(
         '/highlight is incomplete, because a plan has just changed, or the time ran out; search again',
       );

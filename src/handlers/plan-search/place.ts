@@ -29,6 +29,8 @@ export interface InnerHits {
 }
 
 export interface Sort {
+  /** How many sort values of a hit follow those of `fields`. */
+  readonly tieBreakers: number;
   /** The input for the compiler: `{ sort }`, or `{}` if there are no criteria. */
   readonly sent: JsonObject;
   readonly fields: readonly Field[];

@@ -21,9 +21,9 @@ export const kinds = [
 /** A difference between Redis and the search index or the history. */
 export interface Finding {
   readonly kind: Kind;
-  /** The plan that contains the object, or that the document names; empty if it names none. */
+  /** The key of the plan that contains the object, or that the document names; empty if it names none. */
   readonly plan: string;
-  /** Undefined for a finding of the kind `missing-revision`. */
+  /** The document's `_id`. Undefined for a finding of the kind `missing-revision`. */
   readonly objectId: string | undefined;
   /** The plan by which the document is routed, or should be. */
   readonly routing: string;

@@ -1,6 +1,8 @@
 /** Finds out whether a folder has writes that the store has lost. A backup must not replace those. */
+
 import type { Engines } from '../../engines.ts';
 import type { HistoryDocument } from '../../es/history-index.ts';
+import { toId } from '../../keys.ts';
 import { inGroups } from '../../lib/groups.ts';
 import { hasChange } from '../../store/backup.ts';
 import { readManyIndexing } from '../../store/reads.ts';
@@ -42,7 +44,7 @@ export async function findLostWrite(
       const losses = await readLosses(
         engines,
         proof,
-        writes.map(({ plan }) => plan),
+        writes.map(({ plan }) => toId(plan)),
         writes,
       );
       const lost = losses

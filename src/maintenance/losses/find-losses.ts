@@ -1,17 +1,21 @@
 /**
  * Finds the confirmed writes that Redis has lost, unless their values are back or an operator has accepted the loss.
  */
+
 import type { Engines } from '../../engines.ts';
 import { getDocument, type HistoryDocument, type HistorySummary } from '../../es/history-index.ts';
 import { readSummaries } from '../../es/history-links.ts';
+import { isQualified } from '../../keys.ts';
 import { inGroups } from '../../lib/groups.ts';
 import { canonical } from '../../lib/json/canonical.ts';
 import { mergePlans } from '../../plan/document/merge.ts';
 import type { Plan } from '../../plan/types.ts';
+import { findKey } from '../../store/holders.ts';
 import { readRevision } from '../../store/indexing/history.ts';
-import { readManyIndexing, readPlan } from '../../store/reads.ts';
-import { everyone, type Lost } from '../backup/recover.ts';
+import { readIndexingByKey, readManyIndexing, readPlan } from '../../store/reads.ts';
+import type { Lost } from '../backup/recover.ts';
 import { type Branch, findBranches } from './branches.ts';
+import { groupByPlan, type RecordedPlan } from './recorded-plans.ts';
 import type { Survey } from './survey.ts';
 
 export interface Loss extends Lost {
@@ -55,37 +59,55 @@ export async function* findLosses(
 }
 
 /**
- * Returns the losses of up to `pagePlans` plans. Throws `Failure`.
+ * Returns the losses of the plans with up to `pagePlans` IDs, in all organizations. Throws `Failure`.
  *
  * @param backedUp revisions of these plans that the history may lack
  */
 export async function readLosses(
   engines: Engines,
   proof: Proof,
-  plans: readonly string[],
+  ids: readonly string[],
   backedUp: readonly HistoryDocument[] = [],
 ): Promise<Loss[]> {
-  const { store, search } = engines;
-  const recorded = Map.groupBy([...backedUp, ...(await readSummaries(search, plans))], ({ plan }) => plan);
   // Read the store after the history, so that a write made in between cannot seem to be lost.
-  const states = await readManyIndexing(store, plans);
-  const readOfPlan = async (plan: string) => {
-    const read: Read = async (revision) =>
-      (await readDocument(engines, plan, revision)) ?? backedUp.find((each) => each.revision === revision);
-    const stored = states.get(plan)?.committed ?? 0;
-    const revisions = await withNewest(recorded.get(plan) ?? [], stored, read);
-    const branches = findBranches(revisions, stored, proof.chain.wasSkipped);
-    if (branches.length === 0) return [];
-    const present = toPlan(await readPlan(store, everyone, plan));
-    return await Promise.all(branches.map((branch) => judge(branch, { stored, present, read }, proof)));
-  };
-  return (await Promise.all(plans.map(readOfPlan))).flat().filter((loss) => loss !== undefined);
+  const recorded = [...backedUp, ...(await readSummaries(engines.search, ids))];
+  const losses: Loss[] = [];
+  for (const page of inGroups(groupByPlan(recorded), pagePlans)) {
+    const found = await Promise.all(
+      page.map((revisions) => readLossesOfPlan(engines, proof, revisions, backedUp)),
+    );
+    losses.push(...found.flat());
+  }
+  return losses;
+}
+
+async function readLossesOfPlan(
+  engines: Engines,
+  proof: Proof,
+  { id, org, lastKey, revisions }: RecordedPlan,
+  backedUp: readonly HistoryDocument[],
+): Promise<Loss[]> {
+  const { store } = engines;
+  const read: Read = async (revision) =>
+    (await readDocument(engines, id, revision)) ?? backedUp.find((each) => each.revision === revision);
+  const presentKey = await findKey(store, org, id);
+  const isKnown = (await readIndexingByKey(store, { org, all: false }, presentKey)) !== undefined;
+  // A plan that is gone gets its qualified key back, which leaves the bare one to the organization that had it.
+  const key = !isKnown && isQualified(lastKey) ? lastKey : presentKey;
+  const stored = (await readManyIndexing(store, [key])).get(key)?.committed ?? 0;
+  const branches = findBranches(await withNewest(revisions, stored, read), stored, proof.chain.wasSkipped);
+  if (branches.length === 0) return [];
+  const present = toPlan(await readPlan(store, { org, all: false }, id));
+  const losses = await Promise.all(
+    branches.map((branch) => judge(branch, { key, stored, present, read }, proof)),
+  );
+  return losses.filter((loss) => loss !== undefined);
 }
 
 type Read = (revision: number) => Promise<HistoryDocument | undefined>;
 
 async function readDocument({ store, search }: Engines, plan: string, revision: number) {
-  const change = await readRevision(store, everyone, plan, `${revision}`);
+  const change = await readRevision(store, { org: undefined, all: true }, plan, `${revision}`);
   if (change !== undefined && change !== 'hidden') return change;
   return await getDocument(search, { plan, org: undefined }, `${revision}`);
 }
@@ -112,7 +134,7 @@ const toPlan = (found: { readonly body?: string } | undefined): Plan | undefined
  */
 async function judge(
   branch: Branch,
-  { stored, present, read }: { stored: number; present: Plan | undefined; read: Read },
+  { key, stored, present, read }: { key: string; stored: number; present: Plan | undefined; read: Read },
   { chain, gap }: Proof,
 ): Promise<Loss | undefined> {
   const { last, newest, fork, rivals, isOvertaken } = branch;
@@ -121,7 +143,7 @@ async function judge(
   if (document === undefined) return undefined;
   const lost = toPlan(document);
   const isProven = stored > 0 || isOvertaken || chain.isSkippedSince(newest, 0);
-  const found = { document, stored: `${stored}`, isProven, branch, present };
+  const found = { document, key, stored: `${stored}`, isProven, branch, present };
   if (lost === undefined) {
     // A plan that somebody has created since is not the one that was deleted.
     const isAnother = rivals.some(({ operation }) => operation === 'create');
@@ -137,7 +159,7 @@ async function judge(
   if (hasValues(present ?? before, before, lost)) return undefined;
   for (const { revision } of rivals.slice(0, maxRivals))
     if (hasValues(toPlan(await read(revision)), before, lost)) return undefined;
-  const canMerge = before !== undefined && present?._org === lost._org;
+  const canMerge = before !== undefined && present !== undefined;
   return { ...found, kind: 'overtaken', merged: canMerge ? mergePlans(before, present, lost).plan : lost };
 }
 

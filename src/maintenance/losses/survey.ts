@@ -1,7 +1,9 @@
 /** Finds the plans that may have lost a write, from those fields of the history that are cheap to read. */
+
 import type { Engines } from '../../engines.ts';
 import { refreshHistory } from '../../es/history-index.ts';
 import { type Commit, readCommits, readHighestRevision } from '../../es/history-links.ts';
+import { toId } from '../../keys.ts';
 import { readHead } from '../../store/feed/exports.ts';
 import { readGap } from '../../store/history-gap.ts';
 import { readBirth } from '../../store/identity.ts';
@@ -20,7 +22,7 @@ export interface Bounds {
 
 export interface Survey extends Bounds {
   readonly chain: Chain;
-  /** The plans that may have lost a write. All other plans have lost none. */
+  /** The IDs of the plans that may have lost a write. All other plans have lost none. */
   readonly suspects: readonly string[];
 }
 
@@ -75,13 +77,13 @@ export async function surveyHistory(engines: Engines, bounds: Bounds, signal: Ab
     // revisions to its predecessor (`base`) show the loss, so a plan with revisions on both sides of a gap is a
     // suspect.
     const spansGap = newest.get(commit.plan)?.gapCount !== gapCount;
-    if (!isOnChain || spansGap) suspects.add(commit.plan);
+    if (!isOnChain || spansGap) suspects.add(toId(commit.plan));
   });
   const states = await readManyIndexing(engines.store, [...newest.keys()]);
   for (const { plan, revision, operation } of newest.values()) {
     const stored = states.get(plan)?.committed ?? 0;
     const isForgotten = stored === 0 && operation === 'delete';
-    if (stored !== revision && !isForgotten) suspects.add(plan);
+    if (stored !== revision && !isForgotten) suspects.add(toId(plan));
   }
   return { ...bounds, chain, suspects: [...suspects].sort() };
 }

@@ -6,6 +6,7 @@
  * so the next check covers what it has lost, even if every process has restarted. A check changes nothing else, so any
  * number of processes can make one, and die at any moment.
  */
+
 import type { Engines } from '../../engines.ts';
 import { delay } from '../../lib/delay.ts';
 import { toReason } from '../../lib/error-reason.ts';
@@ -13,6 +14,7 @@ import { failpoint } from '../../lib/failpoint.ts';
 import type { Logger } from '../../lib/log.ts';
 import { readLossCheck, writeLossCheck } from '../../store/lost-writes.ts';
 import { findLosses, type Loss } from './find-losses.ts';
+import { identifyPlan } from './recorded-plans.ts';
 import { type Bounds, followChain, readCompleteBounds, surveyHistory } from './survey.ts';
 
 const minPauseMs = 2_000;
@@ -74,4 +76,4 @@ export async function countLostPlans(engines: Engines, bounds: Bounds, signal: A
 
 /** Counts the distinct plans that have a proven loss. */
 export const countProven = (losses: readonly Loss[]): number =>
-  new Set(losses.filter(({ isProven }) => isProven).map(({ document }) => document.plan)).size;
+  new Set(losses.filter(({ isProven }) => isProven).map(({ document }) => identifyPlan(document))).size;

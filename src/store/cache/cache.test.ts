@@ -10,7 +10,7 @@ const roomyBytes = 1_000_000;
 /** Returns a cache whose tail has reached revision 10. */
 function createCache(maxBytes = roomyBytes): Cache {
   const cache = new Cache(maxBytes);
-  cache.restart({ position: 10, run: [], plans: [], sentMs: 0 });
+  cache.restart({ position: 10, run: [], plans: [], sentMs: 0, hasQualifiedKeys: false });
   return cache;
 }
 
@@ -67,7 +67,7 @@ describe('a commit by the same process', () => {
     const cache = createCache();
     const { clears } = cache;
     cache.reset();
-    cache.restart({ position: 11, run: [], plans: [], sentMs: 0 });
+    cache.restart({ position: 11, run: [], plans: [], sentMs: 0, hasQualifiedKeys: false });
     cache.committed(clears, 'p', 12);
     expect(cache.get('p')).toBeUndefined();
     expect(cache.isFresh(0)).toBe(false);
@@ -98,7 +98,7 @@ describe('a reset', () => {
     expect(cache.isFresh(0)).toBe(false);
     expect(cache.endFill(fill, { body: 'q@9', revision: '9', org })).toBe(false);
     const early = cache.beginFill('q');
-    cache.restart({ position: 12, run: [], plans: [entry(12, 11, 'r')], sentMs: 0 });
+    cache.restart({ position: 12, run: [], plans: [entry(12, 11, 'r')], sentMs: 0, hasQualifiedKeys: false });
     expect(cache.endFill(early, { body: 'q@9', revision: '9', org })).toBe(false);
     expect(cache.get('r')?.revision).toBe(12);
     expect(cache.isFresh(0)).toBe(true);
@@ -173,7 +173,7 @@ class World {
   constructor(maxBytes: number) {
     this.#roomy = maxBytes === roomyBytes;
     this.cache = new Cache(maxBytes);
-    this.cache.restart({ position: 0, run: [], plans: [], sentMs: 0 });
+    this.cache.restart({ position: 0, run: [], plans: [], sentMs: 0, hasQualifiedKeys: false });
   }
 
   do(action: Action): void {
@@ -254,6 +254,7 @@ class World {
       run: [],
       plans: plans.sort((a, b) => a.revision - b.revision),
       sentMs: 0,
+      hasQualifiedKeys: false,
     });
     this.#tail = this.#recent.length;
   }

@@ -21,6 +21,8 @@ export interface Recent {
   readonly run: readonly StreamEntry[];
   /** The newest entry of each plan, oldest first. */
   readonly plans: readonly StreamEntry[];
+  /** Whether any plan had a qualified key (`src/keys.ts`) once the entries were read. */
+  readonly hasQualifiedKeys: boolean;
   /** When the first read was sent, on the clock of `performance.now()`. The result was still valid then. */
   readonly sentMs: number;
 }
@@ -80,8 +82,10 @@ export async function readRecent(
     left.entries -= page.length;
     from = `(${last.revision}-0`;
   }
+  const hasQualifiedKeys = (await redis.exists(names.key('qualified:plans'))) === 1;
   await untilReplicated(redis);
   return {
+    hasQualifiedKeys,
     position: position ?? Number(head ?? 0),
     run: run.reverse(),
     plans: [...plans.values()].reverse(),

@@ -31,9 +31,13 @@ end
 -- - maximum number of plans
 --
 -- Lists a page of the plans that the caller may see, in order of revision.
--- Returns {the store's newest revision, {plan ID, revision, plan ID, revision, ...}}.
+-- Returns {the store's newest revision, {plan ID, revision, organization, plan ID, ...}}.
 function api.manifest(_, args)
   local plans = args[2] == '1' and PLANS or plans_of(args[1])
   local found = redis.call('ZRANGEBYSCORE', plans, '(' .. args[3], '+inf', 'WITHSCORES', 'LIMIT', 0, args[4])
-  return { redis.call('HGET', STATE, 'head') or '0', found }
+  local listed = {}
+  for i = 1, #found, 2 do
+    push(listed, id_of(found[i]), found[i + 1], args[2] == '1' and redis.call('HGET', plan_key(found[i]), 'org') or args[1])
+  end
+  return { redis.call('HGET', STATE, 'head') or '0', listed }
 end

@@ -32,6 +32,40 @@ do
     end
   end
 
+  -- A restore writes the plans in another order than their clients did, so an object may get another key than it had
+  -- (keys.lua). The next two steps correct that, after all revisions and before anything is indexed.
+  local function change_key(plan, from, to)
+    local objects = '\n' .. redis.call('HGET', plan_key(plan), 'objects') .. '\n'
+    local first, last = string.find(objects, '\n' .. from .. '\n', 1, true)
+    local changed = string.sub(objects, 1, first) .. to .. string.sub(objects, last)
+    redis.call('HSET', plan_key(plan), 'objects', string.sub(changed, 2, -2))
+    release_objects({ from })
+    hold_keys(plan, { to })
+  end
+
+  -- args: qualified keys that objects had. Gives each to its object, if that has the bare key instead.
+  local function qualify_objects(args)
+    in_chunks('SADD', QUALIFIED_IN_BACKUP, args)
+    for _, key in ipairs(args) do
+      local id = id_of(key)
+      local plan = redis.call('HGET', OBJECTS, id)
+      if plan and qualify(id, redis.call('HGET', plan_key(plan), 'org')) == key then change_key(plan, id, key) end
+    end
+  end
+
+  -- args: the qualified key after which to continue, or ''. Gives the bare key back to the next objects that the backup
+  -- does not list as qualified. Returns the last key that it has checked, or nil at the end.
+  local function unqualify_objects(args)
+    local keys = redis.call('ZRANGE', QUALIFIED_OBJECTS, '(' .. args[1], '+', 'BYLEX', 'LIMIT', 0, 500)
+    for _, key in ipairs(keys) do
+      local id = id_of(key)
+      if redis.call('SISMEMBER', QUALIFIED_IN_BACKUP, key) == 0 and redis.call('HEXISTS', OBJECTS, id) == 0 then
+        change_key(redis.call('HGET', OBJECTS, key), key, id)
+      end
+    end
+    return keys[#keys]
+  end
+
   -- args: id, queue, plan, revision, summary and message of a dead letter.
   local function write_letter(args)
     push(args, math.huge, math.huge)
@@ -44,6 +78,7 @@ do
     redis.call('HSET', STATE, 'format', FORMAT, 'historyFrom', '0')
     -- Assume that the history has a gap, because a backup does not record whether it had one.
     api.note_gap(nil, {})
+    redis.call('UNLINK', QUALIFIED_IN_BACKUP)
     redis.call('HDEL', STATE, 'restoring')
   end
 
@@ -55,8 +90,8 @@ do
     end
   end
 
-  local steps = { begin = begin, revisions = write_revisions, letter = write_letter, market = write_field('markets:'),
-    drugs = write_field('drugs:'), finish = finish }
+  local steps = { begin = begin, revisions = write_revisions, qualify = qualify_objects, unqualify = unqualify_objects,
+    letter = write_letter, market = write_field('markets:'), drugs = write_field('drugs:'), finish = finish }
 
   -- ARGV: the name of a step in `steps`, followed by that step's arguments.
   function api.restore(_, args)
