@@ -105,5 +105,5 @@ test.each([url, off.url])('responses forbid content sniffing and framing: %s', a
 
 test("an operation's own Vary does not displace Origin", async () => {
   const { headers } = await readCors('/v1/drug-names', { origin, authorization: 'Bearer read' });
-  expect(headers['vary']).toBe('Origin, Accept-Encoding');
+  expect(headers['vary']).toBe('Origin, Organization, Accept-Encoding');
 });

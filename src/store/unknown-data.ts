@@ -7,7 +7,10 @@ import type { Store } from './connection.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** The first part of every key in PROTOCOL.md, and `holdings`, which a store of format 1 or 2 may have left. */
+/**
+ * The first part of every key in PROTOCOL.md. A store of format 1 or 2 may also have left `holdings`, and one of format
+ * 3 `reserved`.
+ */
 export const keyKinds = words(`
   awaited backfill body buckets changes claims commit dead-letter dead-letters drift drugs failed gauges holdings
   idempotency idempotency-keys lease leaving losses lost markets objects pauses pending plan plans positions qualified

@@ -67,10 +67,11 @@ describe('importing', () => {
       (await importAll(replace, by, lines.join('\n'))).map(shortAnswer);
     expect(await answers([planLine(a), planLine(b)])).toEqual(['1 201 created', '2 201 created']);
     expect(await answers([changed, planLine(b)])).toEqual(['1 200 replaced', '2 200 unchanged']);
+    // With another `_org`, it is another plan.
     const moved = planLine(a).replaceAll('example.com', 'other.example');
     const admin = await token({ scope: 'plans:write plans:admin' });
-    expect(await answers([moved], admin)).toEqual(['1 422 invalid-body']);
-    expect(await answers([moved], await token({ org: 'other.example' }))).toEqual(['1 409 object-owned']);
+    expect(await answers([moved], admin)).toEqual(['1 201 created']);
+    expect(await answers([moved], await token({ org: 'other.example' }))).toEqual(['1 200 unchanged']);
     const read = await call('GET', `/v1/plans/${planNumber(a).objectId}`);
     expect(await read.json()).toEqual(JSON.parse(changed));
   });

@@ -22,39 +22,19 @@ async function readProblem(response: Response, ...ids: readonly string[]): Promi
 }
 
 describe("another organization's objectIds", () => {
-  test('give the same conflict for a plan and for an object of a plan', async () => {
+  test('can be used for a plan and for an object of a plan', async () => {
     const ours = planNumber(unique());
     expect((await call('POST', '/v1/plans', { body: ours })).status).toBe(201);
-    const [service] = ours.linkedPlanServices;
-    const id = ours.objectId;
-
-    const expected = [409, { errors: [{ pointer: '/objectId', detail: 'is already in use' }] }] as const;
-    const asPlan = { ...theirs(), objectId: id };
-    const post = await readProblem(await call('POST', '/v1/plans', { body: asPlan, headers: asOther }), id);
-    expect(post).toMatchObject(expected as never);
-    expect(post[1]).not.toHaveProperty('owner');
-    expect(post[1].type).toBe('urn:planbase:problem:object-owned');
-    const headers = { ...asOther, 'if-none-match': '*' };
-    expect(await readProblem(await call('PUT', `/v1/plans/${id}`, { body: asPlan, headers }), id)).toEqual(
-      post,
-    );
-    const child = service?.objectId ?? '';
-    const asChild = { ...theirs(), objectId: child };
-    const posted = await call('POST', '/v1/plans', { body: asChild, headers: asOther });
-    expect(await readProblem(posted, child)).toEqual(post);
-
-    for (const used of [id, child]) {
-      const inside = theirs();
-      inside.planCostShares.objectId = used;
-      const rejected = await readProblem(
-        await call('POST', '/v1/plans', { body: inside, headers: asOther }),
-        used,
-      );
-      const errors = [{ pointer: '/planCostShares/objectId', detail: 'is already in use' }];
-      expect(rejected).toEqual([409, { ...post[1], errors }]);
-    }
-    const [line] = await importAll(`${api}/v1/imports`, otherToken, JSON.stringify(asPlan));
-    expect(line).toMatchObject({ status: 409, problem: { type: post[1].type } });
+    const [asPlan, inside] = [{ ...theirs(), objectId: ours.objectId }, theirs()];
+    inside.planCostShares.objectId = ours.planCostShares.objectId;
+    const lines = [asPlan, inside].map((plan) => JSON.stringify(plan)).join('\n');
+    expect(await importAll(`${api}/v1/imports`, otherToken, lines)).toMatchObject([
+      { status: 201 },
+      { status: 201 },
+    ]);
+    const read = async (headers = {}) =>
+      (await call('GET', `/v1/plans/${ours.objectId}`, { headers })).json();
+    expect([await read(), await read(asOther)]).toEqual([ours, asPlan]);
   });
 
   test('do not exist for any other operation', async () => {

@@ -62,14 +62,11 @@ test('any refused transaction leaves plans, feed, and history as they were', asy
   const [target, ...others] = await create(5);
   const [foreign] = (await neighbor.transact([put(neighbor.newPlan())])).items;
   const { planCostShares } = newPlan();
-  const reservedId = 'other.example:99901TX0010003-01:2027';
   const faults = [
     [412, edit({ ...target, revision: target.revision - 1 })],
     [412, remove({ ...target, revision: 0 })],
     [409, put({ ...target.plan, planType: 'other' })],
     [409, remove(target), put(newPlan({ planCostShares: target.plan.planCostShares }))],
-    [409, put(newPlan({ objectId: foreign.objectId }))],
-    [409, put(newPlan({ objectId: reservedId }))],
     [404, remove(foreign)],
     [404, undo(foreign)],
     [404, undo({ ...target, revision: 0 })],
@@ -82,7 +79,7 @@ test('any refused transaction leaves plans, feed, and history as they were', asy
     [422, put(newPlan({ state: 'ZZ' }))],
     [412, patch({ ...target, revision: target.revision - 1 }, { planYear: 'next' })],
     [404, patch(foreign, {})],
-    [409, patch(target, { planCostShares: { ...planCostShares, objectId: reservedId } })],
+    [409, patch(target, { planCostShares: { ...planCostShares, objectId: others[3].objectId } })],
     [422, patch(target, { planCostShares }), put(newPlan({ planCostShares }))],
     [422, patch(target, { state: 'ZZ' })],
     [422, patch(target, undefined)],

@@ -83,3 +83,15 @@ test('retention keeps what was in effect at the cutoff, across pages', async () 
   const kept = (await readHistory()).filter(({ org }) => org === 'old');
   expect(kept.map(({ revision }) => revision)).toEqual([1_001, 1_002, 1_006, 1_007, 1_008]);
 });
+
+test('--plan needs --org if two organizations have had the ID, and then leaves the other alone', async () => {
+  const { run, put, remove, trimStream, listHistory } = await startWithPlans();
+  await put(planNamed('b'));
+  await remove('b', 'example.com');
+  await trimStream();
+  expect(await run('erase', '--plan', 'b', '--write')).toEqual(saying(1, 'Name one with --org.'));
+  expect(await run('erase', '--plan', 'b', '--org', 'example.com', '--write')).toEqual(
+    saying(0, 'Erased 2 revisions.'),
+  );
+  expect(await listHistory()).toEqual(everything);
+});

@@ -125,7 +125,7 @@ test('does not overwrite a plan that has changed since its loss was found', asyn
   const { store, put, read, readHistory } = await startAndLose((engines) => engines.put(edit(b)));
   const [stored, document] = (await readHistory()).filter(({ plan }) => plan === 'b');
   const later = withCosts(b, { copay: 2 });
-  const loss = { document, stored: `${stored.revision}` };
+  const loss = { document, key: 'b', stored: `${stored.revision}` };
   // They share a connection, and both begin with a read, so the edit arrives between the two commits of `writeBack`.
   const readAndEdit = () => readManyIndexing(store, ['b']).then(() => put(later));
   const [overtaken] = await Promise.all([writeBack(store, loss), readAndEdit()]);
@@ -139,6 +139,31 @@ test('does not bring back a plan that has been deleted since its loss was found'
   const { store, remove, read, readHistory } = await startAndLose((engines) => engines.put(edit(b)));
   const [stored, document] = (await readHistory()).filter(({ plan }) => plan === 'b');
   await remove('b');
-  expect(await writeBack(store, { document, stored: `${stored.revision}` })).toEqual(changedMeanwhile);
+  expect(await writeBack(store, { document, key: 'b', stored: `${stored.revision}` })).toEqual(
+    changedMeanwhile,
+  );
   expect(await read('b')).toBeUndefined();
+});
+
+test('--plan needs --org if two organizations have lost the ID, and then leaves the other alone', async () => {
+  const twin = { ...b, _org: 'twin.example' };
+  const { recover, read } = await startAndLose(({ putAll }) => putAll([edit(b), twin]));
+  expect(await recover()).toEqual(saying(1, 'b  twin.example  '));
+  expect(await recover('--plan', 'b', '--write')).toEqual(
+    saying(1, 'example.com, twin.example. Name one with --org.'),
+  );
+  expect(await recover('--plan', 'b', '--org', twin._org, '--write')).toEqual(
+    saying(0, 'Nothing of b is lost.'),
+  );
+  expect([await read('b', b._org), await read('b', twin._org)]).toEqual([b, twin]);
+});
+
+test('writes back a lost plan whose key another organization has taken since', async () => {
+  const lost = planNamed('lost');
+  const other = { ...lost, _org: 'other.example' };
+  const { recover, read, put } = await startAndLose((engines) => engines.put(lost));
+  await put(other);
+  expect((await recover('--write')).code).toBe(0);
+  expect([await read('lost', lost._org), await read('lost', other._org)]).toEqual([lost, other]);
+  expect(await recover()).toEqual(saying(0, 'No plans are lost.'));
 });

@@ -212,3 +212,27 @@ test('a backup finds a lost write behind a whole page of plans that were only ed
   await own.storeHistory();
   expect(await own.backUp()).toEqual(saying(1, `such as revision ${lost} of lost`));
 });
+
+test('objects with shared IDs get the keys that they had, although their plans come in another order', async () => {
+  const own = await startWithPlans();
+  const { store, names, copy } = own;
+  const twin = (plan) => ({ ...plan, _org: 'twin.example' });
+  // The backup has these changes before the plans that were there first. One twin stays, and the other is deleted later.
+  await own.putAll([twin(plans[0]), twin(plans[1]), plans[1]]);
+  await own.remove('b', 'twin.example');
+  await own.storeHistory();
+  expect(await own.backUp()).toEqual(complete);
+  expect((await own.restoreCopy()).code).toBe(0);
+  const readKeys = async (of: Names) => {
+    const living = await store.redis.zrange(of.key('plans'), '0', '-1');
+    return {
+      owners: await store.redis.hgetall(of.key('objects')),
+      objects: await Promise.all(living.map((key) => store.redis.hget(of.key(`plan:${key}`), 'objects'))),
+      qualified: await store.redis.zrange(of.key('qualified:objects'), '0', '-1'),
+      leftover: await store.redis.exists(of.key('qualified:in-backup')),
+    };
+  };
+  const original = await readKeys(names);
+  expect(original.qualified).not.toBeEmpty();
+  expect(await readKeys(copy)).toEqual(original);
+});

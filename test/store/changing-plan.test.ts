@@ -145,8 +145,7 @@ test('a late index write does not end a newer rejection although the plan has fa
 
 test('a changing plan does not hold up the organization that had its ID before', async () => {
   await remove('p');
-  await store.redis.del('{planbase}:reserved');
-  await create('p', { org: 'other' });
+  await create('p', { org: 'other', caller: { org: undefined, all: true, hasOneIdSpace: true } });
   const written = await read('p');
   await replace('p', { org: 'other', body: '{"edit":0}', ifMatch: '*' });
   await mark(store, [written]);

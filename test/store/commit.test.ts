@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { qualify } from '../../src/keys.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
 import { parseEntry } from '../../src/store/feed/stream.ts';
@@ -134,22 +135,15 @@ test('a write cannot take the objects of another plan, and is told the first 100
   expect(await send('q', taking)).toEqual({ outcome: 'object-owned', clashes });
 });
 
-test.each([
-  ['uses', async () => {}],
-  ['has just removed', () => remove('theirs')],
-])(
-  'one object in the middle that another organization %s refuses a write, which learns no more',
-  async (_, change) => {
-    await create('theirs', { org: 'other.example', objects: ['theirs', 'taken'] });
-    await change();
-    // Redis checks a thousand objects at a time.
-    const objects = Array.from({ length: 2_500 }, (_, i) => `c${i}`).with(1_500, 'taken');
-    expect(await send('p', { operation: 'create', objects: ['p', ...objects], caller: mine })).toEqual({
-      outcome: 'object-owned',
-      clashes: [{ objectId: 'taken' }],
-    });
-  },
-);
+test('of many objects, only the one in the middle that another organization uses gets a qualified key', async () => {
+  await create('theirs', { org: 'other.example', objects: ['theirs', 'taken'] });
+  // Redis checks a thousand objects at a time.
+  const objects = Array.from({ length: 2_500 }, (_, i) => `c${i}`).with(1_500, 'taken');
+  await create('p', { objects: ['p', ...objects], caller: mine });
+  const key = qualify('taken', 'o');
+  expect(await store.redis.zrange('{planbase}:qualified:objects', '0', '-1')).toEqual([key]);
+  expect(await store.redis.hmget('{planbase}:objects', 'taken', key, 'c2499')).toEqual(['theirs', 'p', 'p']);
+});
 
 test('a commit whose answer was lost is sent again, and made only once', async () => {
   await create('p');

@@ -1,13 +1,6 @@
 /** Each test moves stored times a day ahead, which is what Redis keeps of a clock that has since been corrected. */
 import { expect, test } from 'bun:test';
-import {
-  ensureGroup,
-  forgetRemoved,
-  group,
-  readNew,
-  takeLease,
-  takeOver,
-} from '../../src/store/indexing/changes.ts';
+import { ensureGroup, group, readNew, takeLease, takeOver } from '../../src/store/indexing/changes.ts';
 import { claimPlans } from '../../src/store/indexing/claims.ts';
 import { sinceDriftMs, writeDrift } from '../../src/store/indexing/drift.ts';
 import { claimRevisions } from '../../src/store/indexing/history.ts';
@@ -16,7 +9,7 @@ import { SearchTurns } from '../../src/store/search-turns.ts';
 import { until } from '../support/until.ts';
 import { startStore } from './own-store.ts';
 
-const { store, create, remove } = await startStore(['--enable-debug-command', 'local']);
+const { store, create } = await startStore(['--enable-debug-command', 'local']);
 const { redis, names } = store;
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
@@ -114,19 +107,6 @@ async function moveDeliveryAhead(): Promise<void> {
   await redis.call('DEBUG', 'SET-SKIP-CHECKSUM-VALIDATION', 1);
   await redis.restore(names.changes, 0, dump, 'REPLACE');
 }
-
-test("after the clock is set back, an ID's reservation and the count of reservations end within an hour", async () => {
-  await redis.set(names.key('reserved:count:o'), 1, 'PX', dayMs);
-  await create('p');
-  await remove('p');
-  await moveAhead('reserved:ends', 'p');
-  await redis.hset(names.key('reserved'), 'p', `${tomorrowUs} o`);
-  await forgetRemoved(store, 10, hourMs);
-  const endsUs = Number(await redis.zscore(names.key('reserved:ends'), 'p'));
-  expect(endsUs / 1_000 - Date.now()).toBeWithin(hourMs / 2, hourMs + 1);
-  expect(await redis.hget(names.key('reserved'), 'p')).toBe(`${endsUs} o`);
-  expect(await redis.pttl(names.key('reserved:count:o'))).toBeWithin(hourMs / 2, hourMs + 1);
-});
 
 test('a check of the index and a pause that are dated in the future count as old', async () => {
   const ahead = { ...store, clockOffsetMs: dayMs, clockMeasuredMs: performance.now() };

@@ -11,7 +11,7 @@ import { acknowledge, ensureGroup, readNew, trim } from '../../src/store/indexin
 import { claimRevisions } from '../../src/store/indexing/history.ts';
 import { readKnown } from '../../src/store/indexing/index-loss.ts';
 import { readPlan } from '../../src/store/reads.ts';
-import { everyone, readRevision, request } from '../store/own-store.ts';
+import { callerOf, everyone, readRevision, request } from '../store/own-store.ts';
 import { atEnd } from './at-end.ts';
 import { maintenance, runInProcess } from './command-in-process.ts';
 import { disturbOnDemand } from './elasticsearch-proxy.ts';
@@ -21,6 +21,8 @@ import { listIds, type Plan, planNumber } from './plans.ts';
 import { freePort, startRedis } from './redis.ts';
 
 export type OwnEngines = Awaited<ReturnType<typeof startEngines>>;
+
+const toCaller = (org: string | undefined) => (org === undefined ? everyone : callerOf(org));
 
 /** Returns the example plan under this ID. */
 export const planNamed = (objectId: string, more = {}): Plan => ({
@@ -75,7 +77,8 @@ export async function startEngines() {
     /** Disturbs the requests to Elasticsearch of the commands and of `search`, while some work runs. */
     during,
     run: (...args: readonly string[]) => runInProcess(maintenance, args, settings),
-    remove: (plan: string) => write(plan, { operation: 'delete', ifMatch: '*' }),
+    remove: (plan: string, org?: string) =>
+      write(plan, { operation: 'delete', ifMatch: '*', caller: toCaller(org) }),
     /** Writes plans one after the other. Returns their revisions. */
     async putAll(plans: readonly Plan[]): Promise<number[]> {
       const revisions: number[] = [];
@@ -83,8 +86,8 @@ export async function startEngines() {
       return revisions;
     },
     /** Returns a stored plan; undefined if there is none. */
-    async read(plan: string): Promise<Plan | undefined> {
-      const found = await readPlan(store, everyone, plan);
+    async read(plan: string, org?: string): Promise<Plan | undefined> {
+      const found = await readPlan(store, toCaller(org), plan);
       return found && JSON.parse(found.body);
     },
     /** Leaves all changes so far to the history. The stream keeps its newest change, so this writes one more. */
