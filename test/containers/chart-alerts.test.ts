@@ -9,7 +9,8 @@ import { type Engine, startEngine } from './engine.ts';
 import { tar } from './installation.ts';
 
 const home = makeFolder();
-const cases = parse(readFileSync('compose/observability/alerts.test.yml', 'utf8'));
+// This schema reads every value as text. Another would take the series 0x20 for the number 32.
+const cases = parse(readFileSync('compose/observability/alerts.test.yml', 'utf8'), { schema: 'failsafe' });
 const production = await renderAlerts(home, 'production', 'planbase');
 const others = [
   await renderAlerts(home, 'staging', 'planbase'),
@@ -43,7 +44,7 @@ test('each alert fires for the installation that has the fault, and not for heal
       ...check,
       exp_samples: check.exp_samples.map(({ labels, value }) => ({
         labels: addLabel(labels, production.label),
-        value,
+        value: Number(value),
       })),
     })),
   }));
