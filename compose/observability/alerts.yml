@@ -75,7 +75,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Redis has lost confirmed writes
-          description: Keep writers out, and run `planbase recover`. If it finds nothing, see the log line `redis has lost confirmed writes`.
+          description: Keep writers out, and run `planbase recover`, which also names the times that it cannot check. If it finds nothing, see the log line `redis has lost confirmed writes`.
       - alert: PlanbaseRedisMemory
         expr: max(planbase_redis_memory_bytes) > 0.8 * max(planbase_redis_memory_limit_bytes)
         for: 5m
