@@ -70,8 +70,6 @@
     - '/Announcement\.java: .*(CELL|[cC]ell)'
 
 - step: '`POST /v1/search` finds benefits, and `match` ignores case.'
-  contract:
-    - POST /v1/search optional-response-header-removed
   answers:
     - request: ^POST /v1/search$
       sent: '^\{"size":0,"query":\{"(has_parent|match)":(?!.*allRelations)'

@@ -142,15 +142,15 @@ test("the Query page's examples with paths find the sample plan without a warnin
   expect(await buttons.count()).toBe(8 + endsOfMarkedIds.length);
 });
 
-test('Query shows the advice for a sort that has no effect, until it is corrected', async () => {
-  const sortBy = async (field: string) => {
-    await cell('Query').fill(JSON.stringify({ query: { term: { relation: 'plan' } }, sort: [field] }));
+test('Query shows the advice for a value that no plan can have, until it is corrected', async () => {
+  const findState = async (state: string) => {
+    await cell('Query').fill(JSON.stringify({ query: { term: { state } } }));
     await press('Run');
   };
-  await sortBy('deductible');
-  await page.getByRole('alert').getByText('planCostShares.deductible').waitFor();
+  await findState('Texas');
+  await page.getByRole('alert').getByText('two capital letters').waitFor();
   await expectGoodView(page);
-  await sortBy('planCostShares.deductible');
+  await findState('TX');
   await page.getByRole('alert').waitFor({ state: 'detached' });
 });
 

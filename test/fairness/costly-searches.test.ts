@@ -80,7 +80,7 @@ const kinds = {
   }),
   prefixes: (scale, variant) => ({
     query: joinRepeatedly(
-      anyOf(many(scale, (at) => ({ prefix: { issuer: `${at}${signs.repeat(24)}${variant}` } }))),
+      anyOf(many(scale, (at) => ({ prefix: { code: `${at}${signs.repeat(24)}${variant}` } }))),
       5,
     ),
   }),
