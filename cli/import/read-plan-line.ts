@@ -37,8 +37,7 @@ export interface Supplier {
 export function acceptLine(bytes: Uint8Array | undefined, org?: string): WholeLine {
   const terms = toTerms(org, maxPlanBytes);
   const given = readLine(bytes, terms);
-  const read =
-    'brief' in given ? completeLine(given.brief, undefined, terms) : given;
+  const read = 'brief' in given ? completeLine(given.brief, undefined, terms) : given;
   if ('refused' in read || !read.document.hasMistakes) return read;
   const refused = refuseMistakes(JSON.parse(read.document.body), undefined);
   return refused === undefined ? read : { refused };

@@ -61,7 +61,9 @@ async function readJson(content) {
 }
 
 test('JSON is read from an archive', async () => {
-  expect(await readJson(pack({ 'a/plans.ndjson': ndjson, '__MACOSX/._plans.ndjson': '' }))).toMatchObject(plans);
+  expect(await readJson(pack({ 'a/plans.ndjson': ndjson, '__MACOSX/._plans.ndjson': '' }))).toMatchObject(
+    plans,
+  );
 });
 
 test.each([

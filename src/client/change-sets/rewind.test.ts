@@ -12,7 +12,7 @@ const toPlan = (objectId: string, costs: string): Plan => ({
   planCostShares: { _org: 'a', objectId: costs, objectType: 'membercostshare', deductible: 0, copay: 0 },
 });
 
-test("an object that exists only between two steps gets a new ID", () => {
+test('an object that exists only between two steps gets a new ID', () => {
   const swapped = [toPlan('a:gold', 'a:high'), toPlan('a:silver', 'a:low')];
   const wayBack = [toPlan('a:gold', 'a:spare'), toPlan('a:silver', 'a:high'), toPlan('a:gold', 'a:low')];
   const steps = findSteps(
