@@ -46,8 +46,13 @@ def before_call(context, case, kwargs):
     Makes three quarters of the valid plans consistent, with one _org and unique objectIds. The schema cannot express
     this, so nearly all plans would be rejected. The other quarter is not changed. Removes percent signs from ids,
     because Schemathesis does not encode "%41" in a path.
+    A valid request may name only the token's own organization in its header.
     """
-    if case.meta is None or not case.meta.generation.mode.is_positive or not isinstance(case.body, dict):
+    if case.meta is None or not case.meta.generation.mode.is_positive:
+        return
+    if "Organization" in (case.headers or {}):
+        case.headers["Organization"] = ORG
+    if not isinstance(case.body, dict):
         return
     consistent = len(str(case.body)) % 4 != 0
     for node in dicts(case.body):
