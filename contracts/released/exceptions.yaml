@@ -101,3 +101,7 @@
     - page: docs/store/import.md
       replace: $\(.planCostShares.copay)
       with: $\(.planCostShares.copay // ([.benefits[].copay] | max))
+
+- step: Remove `REQUIRE_ORG_PREFIX` from your settings.
+  names:
+    - REQUIRE_ORG_PREFIX

@@ -4,7 +4,7 @@
  */
 import type { HistoryDocument, HistorySummary } from '../es/history-index.ts';
 import { problem } from '../routes/answer.ts';
-import type { Caller } from '../store/commit.ts';
+import type { Caller } from '../store/caller.ts';
 import { mayHaveRejected } from '../store/indexing/history.ts';
 import type { Context } from './context.ts';
 import { findEarlier, findRevision } from './revisions.ts';

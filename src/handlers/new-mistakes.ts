@@ -2,7 +2,7 @@
 import { findRevisions } from '../es/history-index.ts';
 import { findMistakes, type Mistake } from '../plan/mistakes.ts';
 import type { PlanInput } from '../plan/types.ts';
-import type { Caller } from '../store/commit.ts';
+import type { Caller } from '../store/caller.ts';
 import type { Store } from '../store/connection.ts';
 import { readPlan } from '../store/reads.ts';
 import type { Context } from './context.ts';

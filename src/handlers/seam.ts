@@ -7,7 +7,7 @@ import type { FindCounties } from '../es/reading/places.ts';
 import type { MarketMove, Plan } from '../plan/types.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
 import type { Follower } from '../store/cache/follower.ts';
-import type { Caller } from '../store/commit.ts';
+import type { Caller } from '../store/caller.ts';
 import type { Store } from '../store/connection.ts';
 import type { OptionalPlans } from '../store/transaction.ts';
 import type { Context } from './context.ts';

@@ -53,7 +53,9 @@ test('prints the findings as text or JSON, and exits with 1', async () => {
   await removeDocument(names.plans, share);
   const text = await planbase.run('audit');
   const { id, routing, version } = share;
-  expect(text.lines[0]).toBe(`missing   plan "${routing}" of "example.com"  object "${id}"  expected ${version}`);
+  expect(text.lines[0]).toBe(
+    `missing   plan "${routing}" of "example.com"  object "${id}"  expected ${version}`,
+  );
   expect(text.lines.at(-1)).toBe('Differences: 1 missing.');
   expect(text.code).toBe(1);
 

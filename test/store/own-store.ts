@@ -1,5 +1,6 @@
 import { beforeEach } from 'bun:test';
-import { type Caller, type CommitOutcome, type CommitRequest, commit } from '../../src/store/commit.ts';
+import type { Caller } from '../../src/store/caller.ts';
+import { type CommitOutcome, type CommitRequest, commit } from '../../src/store/commit.ts';
 import { acknowledge, ensureGroup, readNew } from '../../src/store/indexing/changes.ts';
 import { readGenerations } from '../../src/store/indexing/generations.ts';
 import { mark, type PlanSnapshot } from '../../src/store/indexing/projection.ts';

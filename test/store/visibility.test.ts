@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from 'bun:test';
 import { Cache } from '../../src/store/cache/cache.ts';
-import { type Caller, commit } from '../../src/store/commit.ts';
+import type { Caller } from '../../src/store/caller.ts';
+import { commit } from '../../src/store/commit.ts';
 import { readCurrent } from '../../src/store/current-revisions.ts';
 import { entry } from '../../src/store/feed/entry.fixture.ts';
 import { readHead, readPage } from '../../src/store/feed/exports.ts';

@@ -1,7 +1,7 @@
 import type { WriteRules } from '../../../src/handlers/seam.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import type { MarketMove } from '../../../src/plan/types.ts';
-import type { Caller } from '../../../src/store/commit.ts';
+import type { Caller } from '../../../src/store/caller.ts';
 import type { Store } from '../../../src/store/connection.ts';
 import { readDeclaration } from '../../../src/store/markets.ts';
 import { mayRead } from '../../../src/store/reads.ts';

@@ -1,6 +1,6 @@
 import { delay } from '../../lib/delay.ts';
 import { Failure } from '../../lib/failure.ts';
-import type { Caller } from '../../store/commit.ts';
+import type { Caller } from '../../store/caller.ts';
 import type { Page } from '../../store/feed/feed.ts';
 import type { FeedSubscription } from '../../store/feed/feed-subscription.ts';
 import type { StreamEntry } from '../../store/feed/stream.ts';

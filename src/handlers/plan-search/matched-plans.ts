@@ -6,7 +6,7 @@
 import type { Principal } from '../../auth/principal.ts';
 import { inGroups } from '../../lib/groups.ts';
 import type { JsonPart } from '../../routes/answer.ts';
-import type { Caller } from '../../store/commit.ts';
+import type { Caller } from '../../store/caller.ts';
 import { type PlanRevision, readCurrent } from '../../store/current-revisions.ts';
 import type { Context } from '../context.ts';
 import { findRevision } from '../revisions.ts';

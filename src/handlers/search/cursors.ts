@@ -3,7 +3,7 @@ import type { Principal } from '../../auth/principal.ts';
 import type { PagePosition } from '../../es/search-documents.ts';
 import { canonical } from '../../lib/json/canonical.ts';
 import { anonymous, type SharedLimit } from '../../limits/shared-limit.ts';
-import type { Caller } from '../../store/commit.ts';
+import type { Caller } from '../../store/caller.ts';
 import { tooMany, tooManyInTotal } from '../too-many.ts';
 import type { Schemas } from './compilation.ts';
 

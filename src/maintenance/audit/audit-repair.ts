@@ -35,7 +35,7 @@ export interface RequestedRepairs {
  * Collects the findings of an audit of the live index, and requests their repair. A plan with a finding becomes pending
  * (queued for indexing), and a consumer makes the index match Redis.
  *
- * Each document should be routed by the ID of the plan that it names. A surplus document for which the two differ is
+ * Each document should be routed by the key of the plan that it names. A surplus document for which the two differ is
  * deleted here, at exactly the version found, because the repair of a plan does not find it.
  */
 export class Repair {

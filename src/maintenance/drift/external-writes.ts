@@ -128,7 +128,7 @@ async function deleteExactly(
   if (steps.length > 0) await failpoint('antiEntropy.remove', () => bulk({ search }, steps));
 }
 
-/** Whether the text can be the id of a plan. */
+/** Whether the text can be the key of a plan. */
 export function isPlanId(plan: string): boolean {
   return checkAnnouncement({ plan, revision: '0', trace: '' }).length === 0;
 }

@@ -1,6 +1,6 @@
 import { Failure } from '../../lib/failure.ts';
 import { untilReplicated } from '../barrier.ts';
-import type { Caller } from '../commit.ts';
+import type { Caller } from '../caller.ts';
 import { type Store, untilReady } from '../connection.ts';
 import { asFailure, mapRedisErrors } from '../errors.ts';
 import { call } from '../library.ts';

@@ -1,7 +1,7 @@
 import { inGroups } from '../../lib/groups.ts';
 import { type Follower, freshMs } from '../cache/follower.ts';
 import type { Recent } from '../cache/recent.ts';
-import type { Caller } from '../commit.ts';
+import type { Caller } from '../caller.ts';
 import type { Store } from '../connection.ts';
 import { mapRedisErrors } from '../errors.ts';
 import { call } from '../library.ts';

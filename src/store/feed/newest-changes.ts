@@ -1,4 +1,4 @@
-import type { Caller } from '../commit.ts';
+import type { Caller } from '../caller.ts';
 import { EntryQueue, type MaxRead } from './entry-queue.ts';
 import type { StreamEntry } from './stream.ts';
 

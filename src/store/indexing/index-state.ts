@@ -1,5 +1,5 @@
 /** Tells whether the search index can have changed. Nothing here throws, because searches must work without Redis. */
-import type { Caller } from '../commit.ts';
+import type { Caller } from '../caller.ts';
 import type { Store } from '../connection.ts';
 import { readOldestPending } from '../reads.ts';
 
