@@ -2,7 +2,9 @@
  * The cursor of a list has the sort values of the page's last plan. They end with its ID, and in a list of several
  * organizations, with its `_org`. If that name would make the cursor too long, the plan's revision stands for it.
  */
+
 import type { FoundPlans, PlanPlace } from '../../es/lists/plans.ts';
+import { isQualified } from '../../keys.ts';
 import { Failure } from '../../lib/failure.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { Caller } from '../../store/caller.ts';
@@ -53,7 +55,7 @@ export async function decodePlace(
 
 /** Reads the revision that a cursor names. Throws `Failure` unless it is one of the caller's plans. */
 export async function readLastPlan(context: Context, caller: Caller, objectId: string, revision: number) {
-  if (!Number.isSafeInteger(revision) || revision < 1) throw foreignCursor();
+  if (!Number.isSafeInteger(revision) || revision < 1 || isQualified(objectId)) throw foreignCursor();
   const [current] = await readCurrent(context.store, caller, [{ plan: objectId, revision }], 1);
   const body =
     typeof current === 'number' || current === undefined
