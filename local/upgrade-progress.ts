@@ -10,7 +10,8 @@ interface LogLine {
 }
 
 const texts: Readonly<Record<string, (line: LogLine) => string>> = {
-  'upgrading store': ({ left }) => `upgrading data from an earlier version: ${left} plans and changes left`,
+  'upgrading store': ({ left }) =>
+    `upgrading data from an earlier version${left ? `: ${left} plans and changes left` : ''}`,
   'store upgraded': () => 'data upgraded',
   'waiting for rebuild': () => 'the search index belongs to another version',
   'deserted rebuild abandoned': () => "abandoning another version's unfinished rebuild of the search index",

@@ -26,8 +26,10 @@ export const backup = defineCommand(
     const folder = readFolder(operands);
     return withStoreConfig(env, (config, signal) =>
       run('read', async (onProgress) => {
-        const manifest = await withEngines(config, (engines) =>
-          writeBackup(engines, folder, signal, onProgress),
+        const manifest = await withEngines(
+          config,
+          (engines) => writeBackup(engines, folder, signal, onProgress),
+          { acceptsEarlierFormat: true },
         );
         const complete = `The backup is complete: ${describe(manifest)}, in ${folder}.`;
         // Warn about data that only a newer version can restore. Check only the store's files, because rereading the

@@ -5,6 +5,7 @@ import { toReason } from '../lib/error-reason.ts';
 import { hidePasswords } from '../lib/hide-passwords.ts';
 import { createLogger } from '../lib/log.ts';
 import { checkElasticsearch } from '../maintenance/doctor/check-elasticsearch.ts';
+import { checkFormat } from '../maintenance/doctor/check-format.ts';
 import { checkAdmission, checkIssuer, checkToken } from '../maintenance/doctor/check-issuer.ts';
 import { checkLosses } from '../maintenance/doctor/check-losses.ts';
 import { checkQueues, checkQueuesAreListed, checkRabbitmq } from '../maintenance/doctor/check-rabbitmq.ts';
@@ -151,7 +152,7 @@ async function withRedis(config: Config, caFile: string | undefined): Promise<(F
     const { isCluster } = await checkDurability(store);
     if ((isCluster || config.redisSentinels !== undefined) && 'remotePort' in stream)
       url.host = `${stream.remoteAddress}:${stream.remotePort}`;
-    const findings = await checkRedis(store, url.href, caFile);
+    const findings = [...(await checkRedis(store, url.href, caFile)), ...(await checkFormat(store))];
     return [...(await withSearch(config, (search) => checkLosses({ store, search }))), ...findings];
   } finally {
     closeStore(store);

@@ -1,12 +1,14 @@
 import type { Config } from '../config.ts';
 import type { Engines } from '../engines.ts';
 import { openSearch } from '../es/client.ts';
+import { describeEarlier, isEarlierFormat } from '../format.ts';
 import { Failure } from '../lib/failure.ts';
 import { createLogger } from '../lib/log.ts';
 import { Names } from '../names.ts';
 import { closeStore, openStore, type RedisAddress, type Store, untilReady } from '../store/connection.ts';
 import { asFailure } from '../store/errors.ts';
 import { RefusedDatabaseError } from '../store/refused-database.ts';
+import { readFormat } from '../store/upgrade.ts';
 
 const connectMs = 10_000;
 /**
@@ -15,10 +17,16 @@ const connectMs = 10_000;
  */
 const searchTimeoutMs = 30_000;
 
+interface Needs {
+  /** Whether the work is also right for a store of an earlier format. No command converts one. */
+  readonly acceptsEarlierFormat?: boolean;
+}
+
 /** Calls `work` with a connection to Redis, and closes it. Throws `Failure('unavailable')`. */
 export async function withStore<T>(
   config: RedisAddress & Pick<Config, 'namePrefix'>,
   work: (store: Store) => Promise<T>,
+  { acceptsEarlierFormat = false }: Needs = {},
 ): Promise<T> {
   // Commands report errors themselves, so the logger is silent.
   const store = openStore(config, createLogger('command', 'silent'), new Names(config.namePrefix));
@@ -27,28 +35,41 @@ export async function withStore<T>(
       if (!(error instanceof RefusedDatabaseError)) throw asFailure(error);
       throw new Failure('unavailable', `${error.message} ${error.remedy}`);
     });
+    if (!acceptsEarlierFormat) await refuseEarlierFormat(store);
     return await work(store);
   } finally {
     closeStore(store);
   }
 }
 
+async function refuseEarlierFormat(store: Store): Promise<void> {
+  const format = await readFormat(store);
+  if (!isEarlierFormat(format)) return;
+  const remedy = 'Until the store is converted, run this command with the earlier version.';
+  throw new Failure('unavailable', `Nothing was done. ${describeEarlier(format)} ${remedy}`);
+}
+
 /** Calls `work` with connections to Redis and Elasticsearch, and closes them. Throws `Failure('unavailable')`. */
 export function withEngines<T>(
   config: RedisAddress & Pick<Config, 'elasticsearchUrls' | 'elasticsearchApiKey' | 'namePrefix'>,
   work: (engines: Engines) => Promise<T>,
+  needs?: Needs,
 ): Promise<T> {
-  return withStore(config, async (store) => {
-    const search = openSearch(
-      config.elasticsearchUrls,
-      searchTimeoutMs,
-      store.names,
-      config.elasticsearchApiKey,
-    );
-    try {
-      return await work({ store, search });
-    } finally {
-      await search.close();
-    }
-  });
+  return withStore(
+    config,
+    async (store) => {
+      const search = openSearch(
+        config.elasticsearchUrls,
+        searchTimeoutMs,
+        store.names,
+        config.elasticsearchApiKey,
+      );
+      try {
+        return await work({ store, search });
+      } finally {
+        await search.close();
+      }
+    },
+    needs,
+  );
 }

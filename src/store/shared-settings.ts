@@ -1,18 +1,27 @@
+import { storeFormat } from '../format.ts';
 import { toReason } from '../lib/error-reason.ts';
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { setNotes } from './indexing/notes.ts';
+import { readFormat } from './upgrade.ts';
 
 /** Settings that all processes of a store must share, by the names of their environment variables. */
 type SharedSettings = Readonly<Record<string, string>>;
+
+const formatPollMs = 500;
 
 /**
  * Stores the settings of this role, now and after each reconnect, and logs differences from other roles. Call it once
  * for each process.
  */
 export function watchSharedSettings(store: Store, role: string, settings: SharedSettings): void {
+  const shareOnceWritable = async () => {
+    // A store takes no notes until it is converted or restored. This loop ends with the connection.
+    while ((await readFormat(store)) < storeFormat) await Bun.sleep(formatPollMs);
+    await shareSettings(store, role, settings);
+  };
   const share = () => {
-    shareSettings(store, role, settings).catch((error: unknown) => {
+    shareOnceWritable().catch((error: unknown) => {
       const reason = toReason(error);
       store.logger.warn({ reason }, 'settings of other roles not read');
     });

@@ -13,7 +13,7 @@ const { redis, names } = store;
 const long = (text: string) => JSON.stringify({ text: text.repeat(3_000) });
 const readBodies = async () => (await readStream(store)).map(({ body }) => body);
 const readMarks = () => redis.hmget(names.state, 'format', 'historyQueues', 'formerQueues');
-const converted = ['3', '1', null];
+const converted = ['4', '1', null];
 
 describe.each([
   ['with its number', () => redis.hset(names.state, 'format', 2)],
@@ -31,7 +31,7 @@ describe.each([
 
   test('is converted by several processes at once, and keeps the body of every change', async () => {
     await fill();
-    expect(await Promise.all([1, 2, 3].map(() => upgradeStore(store)))).toEqual([3, 3, 3]);
+    expect(await Promise.all([1, 2, 3].map(() => upgradeStore(store)))).toEqual([4, 4, 4]);
     expect(await readMarks()).toEqual(converted);
     await replace('p', { body: long('d') });
     await replace('p', { body: long('e') });
@@ -44,11 +44,12 @@ describe.each([
     await upgradeStore(store);
     await redis.hdel(names.state, 'historyQueues');
     await upgradeStore(store);
-    expect(await readMarks()).toEqual(['3', null, null]);
+    expect(await readMarks()).toEqual(['4', null, null]);
   });
 
-  test('is converted before a write, which then stores its body once', async () => {
+  test('stores the body of a write once, after its conversion', async () => {
     await fill();
+    await upgradeStore(store);
     const revision = await create('r', { body: long('d') });
     expect(await readMarks()).toEqual(converted);
     expect(await redis.exists(names.key(`body:${revision}`))).toBe(0);
@@ -58,7 +59,7 @@ describe.each([
   test('is converted even if Redis has no memory left', async () => {
     await fill();
     await redis.config('SET', 'maxmemory', '1');
-    expect(await upgradeStore(store).finally(() => redis.config('SET', 'maxmemory', '0'))).toBe(3);
+    expect(await upgradeStore(store).finally(() => redis.config('SET', 'maxmemory', '0'))).toBe(4);
   });
 
   test('stays as it is for a read, and for a restore that is refused', async () => {
@@ -72,6 +73,7 @@ describe.each([
 
   test('loses its spare bodies when the stream is trimmed', async () => {
     await fill();
+    await upgradeStore(store);
     await create('last');
     await relayAll();
     await redis.del(names.key('pending:history'));
@@ -94,5 +96,5 @@ test('a new store has no marks', async () => {
   await upgradeStore(store);
   await create('p');
   await upgradeStore(store);
-  expect(await readMarks()).toEqual(['3', null, null]);
+  expect(await readMarks()).toEqual(['4', null, null]);
 });

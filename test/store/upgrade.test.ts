@@ -14,7 +14,7 @@ const list = (prefix: string, length: number) => Array.from({ length }, (_, at) 
 async function convert(head: number): Promise<void> {
   await redis.hset(names.state, { number: head, head });
   await upgradeStore(store);
-  expect(await redis.hmget(names.state, 'format', 'formerQueues', 'historyQueues')).toEqual(['3', '1', '1']);
+  expect(await redis.hmget(names.state, 'format', 'formerQueues', 'historyQueues')).toEqual(['4', '1', '1']);
 }
 
 const pageEnds = [

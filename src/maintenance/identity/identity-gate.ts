@@ -1,10 +1,14 @@
 import { untilNext } from '../../lib/delay.ts';
 import type { Logger } from '../../lib/log.ts';
 import { WorkGate } from '../../lib/work-gate.ts';
-import { ForeignStoreError, type StoreIdentity } from './store-identity.ts';
+import { ForeignStoreError, PostponedUpgradeError, type StoreIdentity } from './store-identity.ts';
+
+const isRefusal = (error: unknown) =>
+  error instanceof ForeignStoreError || error instanceof PostponedUpgradeError;
 
 /*
- * Stops the work of a process while Redis and Elasticsearch belong to different stores (installations of Planbase).
+ * Stops the work of a process while Redis and Elasticsearch belong to different stores (installations of Planbase), or
+ * while the store must keep an earlier format.
  *
  *   closed ── they belong to the same store ──► open ── an index belongs to another store ──► closed
  *
@@ -15,7 +19,7 @@ export class IdentityGate {
   readonly #identity: StoreIdentity;
   readonly #logger: Logger;
   readonly #gate = new WorkGate();
-  #refusal: string | undefined;
+  #refusal: Error | undefined;
 
   constructor(identity: StoreIdentity, logger: Logger) {
     this.#identity = identity;
@@ -24,29 +28,30 @@ export class IdentityGate {
 
   /** Why the process refuses to work; undefined if it does not. */
   get refusal(): string | undefined {
-    return this.#refusal;
+    return this.#refusal?.message;
   }
 
   /** Calls `StoreIdentity.check`, and opens or closes the gate. */
   async check(creates = false): Promise<string | undefined> {
     try {
       const id = await this.#identity.check(creates);
-      if (this.#refusal !== undefined) this.#logger.info({ store: id }, 'store identity matches again');
+      if (this.#refusal instanceof ForeignStoreError)
+        this.#logger.info({ store: id }, 'store identity matches again');
       this.#refusal = undefined;
       this.#gate.set(true);
       return id;
     } catch (error) {
-      if (error instanceof ForeignStoreError) this.#refuse(error.message);
+      if (isRefusal(error)) this.#refuse(error);
       throw error;
     }
   }
 
-  /** Like `check`, for processes that also work without Elasticsearch. Throws only `ForeignStoreError`. */
+  /** Like `check`, for processes that also work without Elasticsearch. Throws only a refusal. */
   async checkIfReachable(): Promise<void> {
     try {
       await this.check();
     } catch (error) {
-      if (error instanceof ForeignStoreError) throw error;
+      if (isRefusal(error)) throw error;
       // The parts that use an engine report its failures.
       if (this.#refusal === undefined) this.#gate.set(true);
     }
@@ -65,9 +70,14 @@ export class IdentityGate {
     return this.#gate.runWhileOpen(signal, work);
   }
 
-  #refuse(reason: string): void {
-    if (reason !== this.#refusal) this.#logger.error({ reason }, 'store identity mismatch, not ready');
-    this.#refusal = reason;
+  #refuse(error: Error): void {
+    const reason = error.message;
+    const what =
+      error instanceof ForeignStoreError
+        ? 'store identity mismatch, not ready'
+        : 'store not upgraded, not ready';
+    if (reason !== this.refusal) this.#logger.error({ reason }, what);
+    this.#refusal = error;
     this.#gate.set(false);
   }
 }

@@ -1,14 +1,32 @@
 import type { Search } from '../../es/client.ts';
 import { type Indices, listForeign, listIndices } from '../../es/indices.ts';
-import { describeNewer, storeFormat } from '../../format.ts';
+import {
+  describeNewer,
+  isEarlierFormat,
+  restoringDetail,
+  restoringFormat,
+  storeFormat,
+} from '../../format.ts';
 import { failpoint } from '../../lib/failpoint.ts';
+import { Failure } from '../../lib/failure.ts';
 import type { Store } from '../../store/connection.ts';
 import { hasIdentity, identifyStore, readStoreId } from '../../store/identity.ts';
-import { upgradeStore } from '../../store/upgrade.ts';
+import { checkPersistence } from '../../store/persistence.ts';
+import { readFormat, upgradeStore } from '../../store/upgrade.ts';
+import { findWriteRefusal } from '../../store/write-refusal.ts';
 
 /** Redis and Elasticsearch belong to different stores. An operator must correct this, or their data would be mixed. */
 export class ForeignStoreError extends Error {
   override readonly name = 'ForeignStoreError';
+}
+
+/** The store has an earlier format, and keeps it for now, because this version could not run on it. */
+export class PostponedUpgradeError extends Error {
+  override readonly name = 'PostponedUpgradeError';
+
+  constructor(format: number, reason: string, options?: ErrorOptions) {
+    super(`The store keeps format ${format}, so the earlier version can still use it. ${reason}`, options);
+  }
 }
 
 /** Throws `ForeignStoreError` if an index belongs to another store than `id`, or has a newer format. */
@@ -49,33 +67,55 @@ const listEveryMs = 20_000;
  * - Only the indices have an id: this Redis has lost its data, or is the wrong one. A process that has seen matching
  *   ids before knows that the data is lost, and restores the id. A process that has just started refuses to work. So an
  *   operator is needed only if all processes stop at the same time.
+ *
+ * It also converts a store of an earlier format: at the start, or when Redis was restored from an old copy. The earlier
+ * version cannot use the store afterward, so every check on which this version refuses to run comes first.
  */
 export class StoreIdentity {
   readonly #store: Store;
   readonly #search: Search;
+  readonly #findRefusal: () => string | undefined;
   #id: string | undefined;
   /** When the indices were last found to have this id. */
   #matchedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(store: Store, search: Search) {
+  /** @param findRefusal returns why the process would not run, for the checks that only its role makes */
+  constructor(store: Store, search: Search, findRefusal: () => string | undefined = () => undefined) {
+    this.#findRefusal = findRefusal;
     this.#store = store;
     this.#search = search;
   }
 
   /**
    * Returns the id of the store. For a new store, creates the id if `creates`, otherwise returns undefined. Throws
-   * `ForeignStoreError`, and the error of an unreachable engine.
+   * `ForeignStoreError`, `PostponedUpgradeError`, and the error of an unreachable engine.
    */
   async check(creates = false): Promise<string | undefined> {
     const isRecent = performance.now() - this.#matchedMs < listEveryMs;
     if (isRecent && (await hasIdentity(this.#store, this.#id))) return this.#id;
-    const format = await upgradeStore(this.#store);
+    const format = await this.#upgrade();
     if (format > storeFormat) throw new ForeignStoreError(describeNewer('The store in Redis', format));
     // Read Redis last. A new store's id is written there first, so a new index cannot seem to be another store's.
     const indices = await failpoint('identity.list', () => listIndices(this.#search));
     this.#id = await failpoint('identity.read', () => this.#resolveId(indices, creates));
     if (this.#id !== undefined) this.#matchedMs = performance.now();
     return this.#id;
+  }
+
+  /** Converts a store of an earlier format if every check passes. Returns the format of the store. */
+  async #upgrade(): Promise<number> {
+    const format = await readFormat(this.#store);
+    if (format === restoringFormat) throw new Failure('unavailable', restoringDetail);
+    if (!isEarlierFormat(format)) return format;
+    const refusal = findWriteRefusal(await checkPersistence(this.#store))?.text ?? this.#findRefusal();
+    if (refusal !== undefined) throw new PostponedUpgradeError(format, refusal);
+    const indices = await listIndices(this.#search).catch((cause: unknown) => {
+      const reason =
+        'Elasticsearch has not listed its indices, which must belong to this store. To find out why, run `planbase doctor`.';
+      throw new PostponedUpgradeError(format, reason, { cause });
+    });
+    requireOwn(this.#store, indices, (await readStoreId(this.#store)) ?? this.#id);
+    return upgradeStore(this.#store);
   }
 
   async #resolveId(indices: Indices, creates: boolean): Promise<string | undefined> {

@@ -5,19 +5,22 @@
 -- this flag if they free memory or continue existing work: otherwise no memory could be freed, and acknowledged writes
 -- would not reach the index.
 --
--- A store of format 2 is read as it is, and is converted before the first function that may write to it (upgrade.lua).
--- So a command works on it even if no process has started. On a store of any other format than FORMAT, only `upgrade`
--- and `restore` run.
+-- Only `upgrade` converts a store of an earlier format (upgrade.lua). Until then, the version that wrote the store must
+-- be able to go on, so the functions that would change it are rejected.
 
 local function register(name, flags)
+  -- Returns whether this call may run on a store that does not have the format FORMAT.
+  local function may_run(format, args)
+    if name == 'format' or name == 'upgrade' or name == 'restore' then return true end
+    -- Formats 2 and 3 are read as they are, so that `doctor` and `backup` work before the conversion.
+    local is_readable = format >= 2 and format < FORMAT
+    return is_readable and (flags[1] == 'no-writes' or name == 'lease' and args[1] == 'backup')
+  end
+
   redis.register_function { function_name = '@prefix@_' .. name, flags = flags, callback = function(keys, args)
     use_keys(keys[1])
     local format = format_of_store()
-    if format == 2 then
-      if flags[1] ~= 'no-writes' and name ~= 'restore' then convert_format_2() end
-    elseif format ~= FORMAT and name ~= 'upgrade' and name ~= 'restore' then
-      return redis.error_reply('FORMAT ' .. format)
-    end
+    if format ~= FORMAT and not may_run(format, args) then return redis.error_reply('FORMAT ' .. format) end
     return api[name](keys, args)
   end }
 end
