@@ -1,5 +1,6 @@
 import { expect } from 'bun:test';
 import { join } from 'node:path';
+import { toId } from '../../src/keys.ts';
 import { commit } from '../../src/store/commit.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
@@ -13,7 +14,11 @@ export const request = (base: string, method: string, path: string, body?: unkno
 
 const backups = makeFolder();
 
-const pathOf = ({ plan }: Change) => `/v1/plans/${encodeURIComponent(plan)}`;
+/** Calls a route of a change's plan. Several organizations can have its ID, so this names the organization. */
+export function requestPlan(base: string, method: string, { plan, org }: Change, { rest = '', body = undefined, headers = {} } = {}) {
+  const path = `/v1/plans/${encodeURIComponent(toId(plan))}${rest}`;
+  return request(base, method, path, body, { organization: org, ...headers });
+}
 
 /** Returns the newest change of each plan. */
 export function latest({ changes }: RecordedStore): readonly Change[] {
@@ -23,7 +28,7 @@ export function latest({ changes }: RecordedStore): readonly Change[] {
 /** Checks the bytes and the entity tag of every plan. */
 export async function expectPlans(store: RecordedStore, base: string): Promise<void> {
   for (const change of latest(store)) {
-    const response = await request(base, 'GET', pathOf(change));
+    const response = await requestPlan(base, 'GET', change);
     const [text, etag] = [await response.text(), response.headers.get('etag')];
     if (change.body === '') expect([change.plan, response.status]).toEqual([change.plan, 404]);
     else expect([text, etag]).toEqual([change.body, `"${change.revision}"`]);
@@ -60,13 +65,13 @@ export async function untilComplete({ names, redis: { store } }: RecordedStore):
 export async function expectHistory(store: RecordedStore, base: string): Promise<void> {
   for (const last of latest(store)) {
     const own = store.changes.filter(({ plan }) => plan === last.plan);
-    const response = await request(base, 'GET', `${pathOf(last)}/revisions?limit=100`);
+    const response = await requestPlan(base, 'GET', last, { rest: '/revisions?limit=100' });
     const { items } = (await response.json()) as { items: { revision: number }[] };
     expect(items.map(({ revision }) => `${revision}`)).toEqual(
       own.map(({ revision }) => revision).toReversed(),
     );
     for (const { revision, operation, actor, statedByClient, org, at, body } of own) {
-      const found = await (await request(base, 'GET', `${pathOf(last)}/revisions/${revision}`)).text();
+      const found = await (await requestPlan(base, 'GET', last, { rest: `/revisions/${revision}` })).text();
       // It is sent only on request: see `change-sets.ts`.
       const { changeSet: _, ...stated } = statedByClient ?? {};
       const head = {

@@ -46,7 +46,7 @@ test.each([
   ['audit', []],
   ['rebuild', []],
   ['recover', ['--write']],
-  ['dead-letters', []],
+  ['dead-letters', ['list']],
   ['erase', ['--org', 'b.example']],
   ['restore', [folder]],
   ['restore', [folder, '--history']],

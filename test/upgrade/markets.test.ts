@@ -1,8 +1,8 @@
 import { test } from 'bun:test';
 import { expectRestoredMarket, expectStoredMarket } from './markets.ts';
-import { releases } from './releases.ts';
+import { releases, unreleased } from './releases.ts';
 
-for (const release of releases.slice(-1)) {
+for (const release of [releases.at(-1), ...unreleased]) {
   test.concurrent(`the markets in the store of ${release.name} are in quotes without a new import`, () =>
     expectStoredMarket(release));
 

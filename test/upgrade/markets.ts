@@ -7,6 +7,7 @@ import { expectFacts, hasFacts } from './facts.ts';
 import { expectImported, toId } from './imported-market.ts';
 import { importOrg, toFormerPlan } from './imports.ts';
 import type { Release } from './releases.ts';
+import { expectSharedIds } from './shared-ids.ts';
 import { restore } from './store.ts';
 
 async function expectMarket(base: string, release: Release): Promise<void> {
@@ -24,7 +25,7 @@ export async function expectStoredMarket(release: Release): Promise<void> {
   await expectMarket((await store.start('api')).url, release);
 }
 
-/** Checks the same of a release's backup, and its change sets. */
+/** Checks the same of a release's backup, and its change sets and shared IDs. */
 export async function expectRestoredMarket(release: Release): Promise<void> {
   const stack = await openStack();
   await using _ = { [Symbol.asyncDispose]: stack.stop };
@@ -39,4 +40,5 @@ export async function expectRestoredMarket(release: Release): Promise<void> {
   await Promise.all([stack.start('relay'), stack.start('history-consumer')]);
   await expectChangeSets(api.url);
   if (hasFacts(release.commit)) await expectFacts(api.url);
+  if (release.format >= 4) await expectSharedIds(api.url, stack.names);
 }

@@ -10,7 +10,7 @@ import { startList, writeList } from '../../web/broker/clients/list.ts';
 import { readRecorded, toRecordedPath } from '../published/recorded.ts';
 import { catalogs, columnsFolder, toPlansPath, toSavedPath } from './columns.ts';
 import { listImports } from './imports.ts';
-import { listWith, type Release, releases } from './releases.ts';
+import { listWith, type Release, releases, unreleased } from './releases.ts';
 
 const here = (...names: string[]) => join(import.meta.dir, ...names);
 const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
@@ -18,13 +18,16 @@ const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 /** The first version of a client list is a bare array, which `saved-clients.ci.test.ts` writes out. */
 const firstRecordedClients = 2;
 
+const withStore = [...releases, ...unreleased];
+const withBackup = [...listWith('backup'), ...unreleased];
+
 const formats: [kind: string, first: number, present: number, recorded: number[]][] = [
-  ['store', 1, storeFormat, releases.map(({ format }) => format)],
+  ['store', 1, storeFormat, withStore.map(({ format }) => format)],
   [
     'backup',
     1,
     backupFormat,
-    listWith('backup').map(({ commit }) => readJson(here('backups', commit, 'manifest.json')).format),
+    withBackup.map(({ commit }) => readJson(here('backups', commit, 'manifest.json')).format),
   ],
   [
     'published folder',
@@ -62,8 +65,8 @@ const listSites = (kind: 'folders' | 'clients', list: Release[]) =>
 
 /** The recordings that the tests open, which they find by the list of releases. */
 const opened = {
-  stores: releases.map(({ file }) => here('stores', file)),
-  backups: listWith('backup').map(({ commit }) => here('backups', commit)),
+  stores: withStore.map(({ file }) => here('stores', file)),
+  backups: withBackup.map(({ commit }) => here('backups', commit)),
   imports: [
     here('imports/files'),
     ...releases.flatMap(({ commit }) => listImports(commit).map((each) => each.recorded)),

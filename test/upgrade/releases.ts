@@ -1,4 +1,5 @@
 import recorded from './releases.json' with { type: 'json' };
+import recordedSince from './unreleased.json' with { type: 'json' };
 
 /** Returns a release's version, for test titles. Releases before 1.0.0 and unreleased commits go by their commit. */
 export const toReleaseName = (commit: string): string =>
@@ -27,6 +28,12 @@ export type Release = ReturnType<typeof toRelease>;
 
 /** All recorded releases, oldest first. `record/main.ts` adds each new one. */
 export const releases = recorded.map(toRelease);
+
+/**
+ * The commit that has raised a format since the last release, if any. Only its store and its backup are recorded. It is
+ * no release, so no program needs to stay compatible with it.
+ */
+export const unreleased = recordedSince.map(toRelease);
 
 /** Returns a release and all later ones. */
 export function listSince(first: string): Release[] {

@@ -7,6 +7,7 @@ import { openStack, type Stack } from '../support/stack.ts';
 /** A change of a recorded store: one revision of a plan. */
 export interface Change {
   readonly revision: string;
+  /** The plan's key, which is its ID below format 4. */
   readonly plan: string;
   readonly operation: string;
   readonly org: string;

@@ -8,6 +8,7 @@ import type { Change, Line } from '../store.ts';
 import { pendingTransaction, writeChangeSets } from './change-sets.ts';
 import { withWriterName, writeFacts } from './facts.ts';
 import { plan } from './plan.ts';
+import { sharingOrgs, writeSharedIds } from './shared-ids.ts';
 
 const consumers = ['search-consumer-1', 'search-consumer-2', 'history-consumer'];
 const env = {
@@ -46,8 +47,8 @@ const premiums = [
 /**
  * Writes a small store with a release's own `./dev`, and records its backup and what Redis and Elasticsearch contain.
  * It has every operation, trimmed and pending changes, removed and moved objects, deleted plans, idempotency keys,
- * transactions, change sets, marks, writers' names, market declarations, drug lists and names, custom fields, and a dead
- * letter of each projection.
+ * transactions, change sets, marks, writers' names, market declarations, drug lists and names, custom fields, IDs that
+ * organizations share, and a dead letter of each projection.
  */
 export async function recordStore(commit: string, file: string, backup: string): Promise<void> {
   const checkout = checkOut(commit, env);
@@ -78,7 +79,7 @@ async function record(
   const [elasticsearch] = (addresses.get('ELASTICSEARCH_URLS') ?? '').split(',');
   const api = addresses.get('API_URL');
   const tokens = new Map(
-    ['example.com', 'b.example'].map((org) => {
+    sharingOrgs.map((org) => {
       const scope = 'plans:read plans:write plans:admin';
       return [org, dev('token', '--org', org, '--subject', `writer of ${org}`, '--scope', scope)];
     }),
@@ -151,6 +152,7 @@ async function record(
     state: 'TX',
   };
   await create(withBenefits);
+  await writeSharedIds(write);
   await writeChangeSets(send, settled);
   await writeFacts(send, await withWriterName(dev('token'), folder));
 
@@ -196,6 +198,7 @@ async function record(
   await create(plan('deleted', { services: [5] }));
   await write('DELETE', 'has-moved-object', undefined, { 'if-match': '*' });
   await create(plan('b:3', { org: 'b.example' }), 'third key');
+  await write('PATCH', 'shared', { planType: 'pending' }, { ...merge, 'if-match': '*' }, 'b.example');
   await send('POST', '/v1/transactions', pendingTransaction.body, pendingTransaction.headers);
   dev('stop', 'relay');
   await create(plan('not-announced', { services: many.slice(0, 12) }));
