@@ -41,5 +41,9 @@ test('a process that starts before the conversion shares its settings afterward'
   watchSharedSettings(store, 'api', { A: '1' });
   expect(await readFormat(store)).toBe(3);
   await upgradeStore(store);
-  await until('the settings are stored', 30_000, async () => (await redis.exists(names.key('settings'))) === 1);
+  await until(
+    'the settings are stored',
+    30_000,
+    async () => (await redis.exists(names.key('settings'))) === 1,
+  );
 });

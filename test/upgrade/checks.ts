@@ -15,7 +15,12 @@ export const request = (base: string, method: string, path: string, body?: unkno
 const backups = makeFolder();
 
 /** Calls a route of a change's plan. Several organizations can have its ID, so this names the organization. */
-export function requestPlan(base: string, method: string, { plan, org }: Change, { rest = '', body = undefined, headers = {} } = {}) {
+export function requestPlan(
+  base: string,
+  method: string,
+  { plan, org }: Change,
+  { rest = '', body = undefined, headers = {} } = {},
+) {
   const path = `/v1/plans/${encodeURIComponent(toId(plan))}${rest}`;
   return request(base, method, path, body, { organization: org, ...headers });
 }

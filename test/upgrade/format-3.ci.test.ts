@@ -49,7 +49,8 @@ async function untilAll(processes: readonly OwnRole[], reason?: string): Promise
   }
 }
 
-const create = async ({ url }: OwnRole, plan: object) => (await request(url, 'POST', '/v1/plans', plan)).status;
+const create = async ({ url }: OwnRole, plan: object) =>
+  (await request(url, 'POST', '/v1/plans', plan)).status;
 
 /** Returns the organization and the ID of each plan that a list finds, once all are searchable. */
 async function listPlans({ url }: OwnRole): Promise<string[]> {
@@ -131,19 +132,26 @@ describe.skipIf(!isInClone(commit))('on a store of 1.7.2', () => {
     await expectSuccess(['audit', '--history'], today);
   });
 
-  test.each(['by 1.7.2', 'by today'])('1.7.2 runs again after it has restored the backup %s', async (name) => {
-    await stop(launched);
-    await store.redis.unlink(await store.redis.keys(names.key('*')));
-    await deleteIndices(`${names.plans}-*`, `${names.history}*`);
-    await expectSuccess(['restore', join(backups, name)], released);
+  test.each(['by 1.7.2', 'by today'])(
+    '1.7.2 runs again after it has restored the backup %s',
+    async (name) => {
+      await stop(launched);
+      await store.redis.unlink(await store.redis.keys(names.key('*')));
+      await deleteIndices(`${names.plans}-*`, `${names.history}*`);
+      await expectSuccess(['restore', join(backups, name)], released);
 
-    const again = launchAll(released);
-    await untilAll(again);
-    const third = newPlan();
-    expect(await create(again[0], third)).toBe(201);
-    const expected = [...backedUp, toName(third)].sort();
-    await until('the index is filled', waitMs, async () => `${await listPlans(again[0])}` === `${expected}`);
-    await expectSuccess(['audit', '--history'], released);
-    expect(await readFormat(store)).toBe(3);
-  });
+      const again = launchAll(released);
+      await untilAll(again);
+      const third = newPlan();
+      expect(await create(again[0], third)).toBe(201);
+      const expected = [...backedUp, toName(third)].sort();
+      await until(
+        'the index is filled',
+        waitMs,
+        async () => `${await listPlans(again[0])}` === `${expected}`,
+      );
+      await expectSuccess(['audit', '--history'], released);
+      expect(await readFormat(store)).toBe(3);
+    },
+  );
 });

@@ -89,7 +89,11 @@ test("a process keeps the format of another installation's store", async () => {
 });
 
 test('an API process keeps the format if its identity provider refuses it', async () => {
-  using provider = Bun.serve({ hostname: '127.0.0.1', port: 0, fetch: () => new Response('', { status: 404 }) });
+  using provider = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    fetch: () => new Response('', { status: 404 }),
+  });
   const api = recorded.launch('api', { AUTH_ISSUER: provider.url.origin });
   await until('the process has postponed the upgrade', 60_000, async () =>
     api.log().some(({ msg }) => msg === 'store not upgraded, not ready'),

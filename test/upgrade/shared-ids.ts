@@ -8,8 +8,10 @@ import type { RecordedStore } from './store.ts';
 
 /** Checks that a store of format 4, or its restored backup, has what `record/shared-ids.ts` has written. */
 export async function expectSharedIds(base: string, names: Names): Promise<void> {
-  const read = (org: string, id: string) => request(base, 'GET', `/v1/plans/${id}`, undefined, { organization: org });
-  for (const org of sharingOrgs) expect(await (await read(org, 'shared')).json()).toMatchObject({ _org: org });
+  const read = (org: string, id: string) =>
+    request(base, 'GET', `/v1/plans/${id}`, undefined, { organization: org });
+  for (const org of sharingOrgs)
+    expect(await (await read(org, 'shared')).json()).toMatchObject({ _org: org });
   expect((await read('c.example', 'shared-and-deleted')).status).toBe(404);
   expect((await read('b.example', 'shared-and-deleted')).status).toBe(200);
 
@@ -22,7 +24,8 @@ export async function expectSharedIds(base: string, names: Names): Promise<void>
     ['shared-and-deleted-cost', 1, []],
   ] as const;
   for (const [objectId, count, bare] of expected) {
-    const find = async () => (await send('POST', `/${names.plans}/_search`, { query: { term: { objectId } } })).hits.hits;
+    const find = async () =>
+      (await send('POST', `/${names.plans}/_search`, { query: { term: { objectId } } })).hits.hits;
     await until(`the index has ${objectId}`, 60_000, async () => (await find()).length === count);
     const owners = (await find()).filter(({ _id }) => _id === objectId).map(({ _source }) => _source._org);
     expect([objectId, owners]).toEqual([objectId, bare]);
@@ -41,7 +44,12 @@ export async function expectSharableIds(store: RecordedStore, base: string): Pro
   for (const plan of ofOthers) {
     const written = changes.findLast((change) => change.plan === plan && change.body !== '');
     const body = JSON.parse(written.body, (key, value) => (key === '_org' ? org : value));
-    const created = await requestPlan(base, 'PUT', { ...written, org }, { body, headers: { 'if-none-match': '*' } });
+    const created = await requestPlan(
+      base,
+      'PUT',
+      { ...written, org },
+      { body, headers: { 'if-none-match': '*' } },
+    );
     expect([created.status, await created.json()]).toEqual([201, body]);
   }
   const others = latest(store).filter(({ plan }) => ofOthers.includes(plan));

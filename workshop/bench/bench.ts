@@ -1,9 +1,13 @@
 import type { Environment } from '../../local/instance.ts';
 import type { TokenRequest } from '../../local/token.ts';
+import type { Names } from '../../src/names.ts';
 import type { Findings, Pair } from './harness/turns.ts';
 
 /** What a benchmark gets: a new instance, started only for it. */
 export interface Place {
+  /** The checkout whose code writes the store, and the store's names. See `harness/sides.ts` for another commit's. */
+  readonly root: string;
+  readonly names: Names;
   readonly apiUrl: string;
   readonly redisUrl: string;
   /** The URL of one node. */

@@ -4,10 +4,10 @@ import type { Bench, Place } from './bench.ts';
 import { copyToNextYear, writeFederalFiles } from './federal-files.ts';
 import { federal, listTexasPlans, type StandardPlan } from './federal-market.ts';
 import { untilIdle } from './harness/cpu.ts';
-import { ownRoot, startApi } from './harness/processes.ts';
-import { mapPair, takeTurns, toMeasure } from './harness/turns.ts';
-import { makeFolder, runDev, runImport, timeDev, toTable, waitForReplicas } from './imports.ts';
-import { openRedis, untilProjected } from './plans.ts';
+import { startApi } from './harness/processes.ts';
+import { startSides } from './harness/sides.ts';
+import { mapPair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
+import { fillStore, makeFolder, runDev, timeDev, toTable } from './imports.ts';
 
 const clientCount = 1_000;
 const countyCount = 50;
@@ -18,12 +18,15 @@ export const bookBench: Bench = {
   name: 'book',
   about: `./dev renewals with ${clientCount} clients in ${countyCount} counties, among two years of Texas plans`,
   async run(place) {
-    const { tookMs } = await renewBook(place, await prepareBook(place), ownRoot);
+    const { tookMs } = await renewBook(place, await prepareBook(place));
     return toTable(jobs.map((name, at) => [name, Number(tookMs[at]), 'ms']));
   },
   async compare(place, roots) {
-    const book = await prepareBook(place);
-    const turns = await takeTurns(roots, place.turns, (root) => renewBook(place, book, root));
+    const sides = await takeTurn(await startSides(place, roots), async (side) => ({
+      side,
+      book: await prepareBook(side),
+    }));
+    const turns = await takeTurns(sides, place.turns, ({ side, book }) => renewBook(side, book));
     return {
       measures: jobs.map((name, at) => toMeasure(`${name}, ms`, turns, ({ tookMs }) => Number(tookMs[at]))),
       answers: new Map(turns.map((turn, at) => [`turn ${at + 1}`, mapPair(turn, ({ output }) => output)])),
@@ -37,19 +40,16 @@ async function prepareBook(place: Place): Promise<string> {
   const folder = await makeFolder(place);
   await Bun.write(join(folder, 'clients.csv'), listClients(plans).join('\n'));
   const before = await writeFederalFiles(folder, plans);
-  for (const files of [before, await copyToNextYear(before)]) {
-    await runImport(place, files);
-    await runDev(place, ['publish', join(folder, 'site'), ...files]);
-  }
-  await untilProjected(openRedis(place));
-  await waitForReplicas(place);
+  const years = [before, await copyToNextYear(before)];
+  await fillStore(place, ...years);
+  for (const files of years) await runDev(place, ['publish', join(folder, 'site'), ...files], place.root);
   return folder;
 }
 
 /** Does the `jobs` with a checkout's command and a new API. The command fails unless every client has a quote. */
-async function renewBook(place: Place, folder: string, root: string) {
+async function renewBook(place: Place, folder: string) {
   await using started = new AsyncDisposableStack();
-  const { url, pid } = await startApi({ ...place, started }, root);
+  const { url, pid } = await startApi({ ...place, started });
   const fromApi = ['--url', url, '--token', place.token];
   const args = [
     'renewals',
@@ -62,7 +62,7 @@ async function renewBook(place: Place, folder: string, root: string) {
   const runs = [];
   for (const source of [fromApi, fromApi, ['--from', join(folder, 'site')]]) {
     await untilIdle(pid);
-    runs.push(await timeDev(place, [...args, ...source], root));
+    runs.push(await timeDev(place, [...args, ...source], place.root));
   }
   return { tookMs: runs.map(({ tookMs }) => tookMs), output: runs.map(({ output }) => output.split('\n')) };
 }

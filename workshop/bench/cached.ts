@@ -1,9 +1,11 @@
 import { call } from '../../local/api.ts';
+import { planNumber, unique } from '../../test/support/plans.ts';
 import type { Bench } from './bench.ts';
 import { compare, measureCpuTurns } from './harness/compare.ts';
 import { startApi, startServer } from './harness/processes.ts';
-import { mapPair, takeTurn, toMeasure } from './harness/turns.ts';
-import { createPlan } from './plans.ts';
+import { toSide } from './harness/sides.ts';
+import { takeTurn, toMeasure } from './harness/turns.ts';
+import { createRead } from './plans.ts';
 
 /** Compares the CPU that the API needs for a cached plan with that of a server that does nothing else. */
 export const cachedBench: Bench = {
@@ -20,12 +22,14 @@ export const cachedBench: Bench = {
   },
   async compare(place, roots) {
     const { token } = place;
-    const apis = await takeTurn(roots, (root) => startApi(place, root));
-    const request = await createRead(apis[0].url, token);
-    const plans = await takeTurn(apis, async ({ url }) =>
+    const body = planNumber(unique());
+    const [subject, baseline] = await takeTurn(roots, async (root) => {
+      const { url, pid } = await startApi(toSide(place, root));
+      return { url, pids: [pid], request: await createRead(url, token, body) };
+    });
+    const plans = await takeTurn([subject, baseline], async ({ url, request }) =>
       JSON.parse((await call({ url, token }, 'GET', request.path)).text),
     );
-    const [subject, baseline] = mapPair(apis, ({ url, pid }) => ({ url, pids: [pid], request }));
     const turns = await measureCpuTurns(place, { subject, baseline, connections: 32, polls: true });
     return {
       measures: [toMeasure('CPU of a cached GET, µs', turns, ({ cpuUs }) => cpuUs)],
@@ -33,9 +37,3 @@ export const cachedBench: Bench = {
     };
   },
 };
-
-/** Creates a plan, and returns the request that reads it. */
-async function createRead(url: string, token: string) {
-  const path = await createPlan(url, token);
-  return { method: 'GET', path, headers: { authorization: `Bearer ${token}` }, status: 200 };
-}

@@ -11,7 +11,8 @@ import { importAll } from '../../test/support/imports.ts';
 import type { Bench, NamedProcess, Place } from './bench.ts';
 import { federal } from './federal-market.ts';
 import { compilersCpuUs, cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
-import { ownRoot, startRole } from './harness/processes.ts';
+import { startRole } from './harness/processes.ts';
+import { startSides } from './harness/sides.ts';
 import { median } from './harness/statistics.ts';
 import { pairTurns } from './harness/turns.ts';
 import { listNamedPlans } from './named-plans.ts';
@@ -49,11 +50,11 @@ export const consumersBench: Bench = {
   minutes: 8,
   parts: ['redis', 'rabbitmq', 'es01', 'es02', 'es03', 'issuer', 'api'],
   async run(place) {
-    const [drains = []] = await measure(place, [ownRoot]);
+    const [drains = []] = await measure([place]);
     return describe(drains);
   },
   async compare(place, roots) {
-    const [own = [], other = []] = await measure(place, roots);
+    const [own = [], other = []] = await measure(await startSides(place, roots));
     const measures = consumerCounts.map((number) => ({
       name: `a backlog with ${count(number, 'consumer')}, ms`,
       turns: pairTurns([withConsumers(own, number), withConsumers(other, number)], ({ tookMs }) => tookMs),
@@ -63,14 +64,33 @@ export const consumersBench: Bench = {
   },
 };
 
-/** Returns the measurements of each checkout's relay and consumers. All of them fill the same index. */
-async function measure(given: Place, roots: readonly string[]): Promise<Drain[][]> {
-  const place = { ...given, env: { ...given.env, ...settings } };
+/** Returns the measurements of each side's relay and consumers, which get the same plans. */
+async function measure(places: readonly Place[]): Promise<Drain[][]> {
+  const sides = places.map((place) => openSide({ ...place, env: { ...place.env, ...settings } }));
+  for (const { indexBacklog, scale } of sides) {
+    for (let done = 0; done < warmUps; done++) await indexBacklog(await scale(1));
+    await scale(0);
+  }
+  const maxTurns = Math.floor((listNamedPlans().length / backlog - warmUps) / consumerCounts.length);
+  for (let turn = 0; turn < Math.min(maxTurns, ...places.map(({ turns }) => turns)); turn++) {
+    // Merges get larger as the index grows, so every other turn runs backward.
+    const inOrder = <Item>(items: readonly Item[]) => (turn % 2 === 0 ? items : items.toReversed());
+    for (const { indexBacklog, scale, drains } of inOrder(sides)) {
+      for (const number of inOrder(consumerCounts)) drains.push(await indexBacklog(await scale(number)));
+      await scale(0);
+    }
+  }
+  for (const { requireAllFound } of sides) await requireAllFound();
+  return sides.map(({ drains }) => drains);
+}
+
+function openSide(place: Place) {
   const redis = openRedis(place);
   const plans = listNamedPlans();
+  const drains: Drain[] = [];
   let imported = 0;
 
-  async function indexBacklog(root: string, consumers: readonly NamedProcess[]): Promise<Drain> {
+  async function indexBacklog(consumers: readonly NamedProcess[]): Promise<Drain> {
     console.log(`Indexing a backlog with ${count(consumers.length, 'consumer')} …`);
     const lines = plans
       .slice(imported, imported + backlog)
@@ -79,55 +99,37 @@ async function measure(given: Place, roots: readonly string[]): Promise<Drain[][
     const refused = results.find(({ status }) => status !== 201);
     if (refused !== undefined) throw new Error(`An import was answered ${JSON.stringify(refused)}`);
     imported += backlog;
-    return await drain(place, root, redis, consumers);
+    return await drain(place, redis, consumers);
   }
 
-  const scaleForWarmUp = makeScaler(place, ownRoot);
-  for (let done = 0; done < warmUps; done++) await indexBacklog(ownRoot, await scaleForWarmUp(1));
-  await scaleForWarmUp(0);
-
-  const sides = roots.map((root) => ({ root, scale: makeScaler(place, root), drains: [] as Drain[] }));
-  const maxTurns = Math.floor((plans.length - imported) / (backlog * consumerCounts.length * sides.length));
-  for (let turn = 0; turn < Math.min(place.turns, maxTurns); turn++) {
-    // Merges get larger as the index grows, so every other turn runs backward.
-    const inOrder = <Item>(items: readonly Item[]) => (turn % 2 === 0 ? items : items.toReversed());
-    for (const { root, scale, drains } of inOrder(sides)) {
-      for (const number of inOrder(consumerCounts))
-        drains.push(await indexBacklog(root, await scale(number)));
-      await scale(0);
-    }
-  }
-  await requireFound(place, imported);
-  return sides.map(({ drains }) => drains);
+  return {
+    drains,
+    indexBacklog,
+    scale: makeScaler(place),
+    requireAllFound: () => requireFound(place, imported),
+  };
 }
 
 /** Returns a function that starts or stops consumers until so many run. Those that stay keep their compiled code. */
-function makeScaler(place: Place, root: string): (wanted: number) => Promise<readonly NamedProcess[]> {
+function makeScaler(place: Place): (wanted: number) => Promise<readonly NamedProcess[]> {
   const running: Awaited<ReturnType<typeof startStoppable>>[] = [];
   return async (wanted) => {
     await Promise.all(running.splice(wanted).map(({ stop }) => stop()));
     const names = Array.from({ length: wanted }, (_, index) => `search-consumer-${index + 1}`);
-    const added = names
-      .slice(running.length)
-      .map((name) => startStoppable(place, root, 'search-consumer', name));
+    const added = names.slice(running.length).map((name) => startStoppable(place, 'search-consumer', name));
     running.push(...(await Promise.all(added)));
     return running;
   };
 }
 
-async function startStoppable(place: Place, root: string, role: string, name = role) {
+async function startStoppable(place: Place, role: string, name = role) {
   const started = place.started.use(new AsyncDisposableStack());
-  const { pid } = await startRole({ ...place, started }, role, root);
+  const { pid } = await startRole({ ...place, started }, role);
   return { name, pid, stop: () => started.disposeAsync() };
 }
 
-async function drain(
-  place: Place,
-  root: string,
-  redis: Redis,
-  consumers: readonly NamedProcess[],
-): Promise<Drain> {
-  const relay = await startStoppable(place, root, 'relay');
+async function drain(place: Place, redis: Redis, consumers: readonly NamedProcess[]): Promise<Drain> {
+  const relay = await startStoppable(place, 'relay');
   const processes = [...consumers, relay, ...place.processes];
   const read = () => {
     const trees = cpuUsOfTrees(processes.map(({ pid }) => pid));
@@ -135,7 +137,7 @@ async function drain(
   };
   const compilersBeforeUs = compilersCpuUs(place);
   const [before, beganMs] = [read(), performance.now()];
-  await untilProjected(redis, ['pending']);
+  await untilProjected(redis, ['pending'], place.names);
   const [after, tookMs] = [read(), performance.now() - beganMs];
   const compilersUs = compilersCpuUs(place) - compilersBeforeUs;
   await relay.stop();

@@ -1,4 +1,5 @@
-/** Loads identical plans into a Planbase store and a plain index, where each is one document with nested benefits. */
+/** Loads identical plans into Planbase stores and a plain index, where each is one document with nested benefits. */
+import { join } from 'node:path';
 import { addCopies, defaultCopies } from '../../src/es/copies.ts';
 import { properties } from '../../src/es/generated/mapping.ts';
 import { tree } from '../../src/es/generated/tree.ts';
@@ -7,16 +8,11 @@ import { canonical } from '../../src/lib/json/canonical.ts';
 import { createLogger } from '../../src/lib/log.ts';
 import { listNodes } from '../../src/plan/document/tree.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { commit } from '../../src/store/commit.ts';
-import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
-import { upgradeStore } from '../../src/store/upgrade.ts';
 import type { Place } from './bench.ts';
 import { federal } from './federal-market.ts';
 import { openOwnIndex, storeId, untilMerged } from './harness/own-index.ts';
-import { ownRoot } from './harness/processes.ts';
 import { listNamedPlans, org } from './named-plans.ts';
 
-export const namePrefix = 'elastic';
 export const plainIndex = 'plain';
 
 const plansPerBulk = 100;
@@ -56,19 +52,19 @@ const makeCustom = (number: number) => ({
 const listPlans = () =>
   listNamedPlans().map((make, number) => () => ({ ...make(federal.benefits), custom: makeCustom(number) }));
 
-/** Creates both, and returns a function that fills them up to a number of plans, with one replica each. */
-export async function openCatalog(place: Place): Promise<(size: number) => Promise<void>> {
-  const { search, index, write } = await openOwnIndex(place, ownRoot, namePrefix);
-  const store = openStore(place.redisUrl, createLogger('bench', 'silent'), search.names);
-  place.started.defer(() => closeStore(store));
-  await untilReady(store.redis, deadlineMs);
-  await upgradeStore(store);
-  await store.redis.hset(search.names.state, { store: storeId, live: index });
+/**
+ * Creates the plain index and each side's store. Returns a function that fills them up to a number of plans, with one
+ * replica each.
+ */
+export async function openCatalog(own: Place, other?: Place): Promise<(size: number) => Promise<void>> {
+  const ownStore = await openOwnStore(own);
+  const stores = [ownStore, ...(other ? [await openOwnStore(other)] : [])];
+  const { search } = ownStore;
   await search.indices.create({ index: plainIndex, mappings });
-  const both = [index, plainIndex];
+  const all = [...stores.map(({ index }) => index), plainIndex];
 
   async function add(plans: readonly Plan[]): Promise<void> {
-    await write(plans, await Promise.all(plans.map((plan) => create(store, plan))));
+    for (const store of stores) await store.add(plans);
     const operations = plans.flatMap((plan) => [{ index: { _id: plan.objectId } }, plan]);
     const { errors } = await search.bulk({ index: plainIndex, operations, refresh: true });
     if (errors) throw new Error('The plain index has rejected a plan.');
@@ -76,9 +72,9 @@ export async function openCatalog(place: Place): Promise<(size: number) => Promi
 
   let filled = 0;
   return async (size) => {
-    // On the same two nodes, both sides run the code that Java has compiled there.
+    // On the same two nodes, all sides run the code that Java has compiled there.
     const settings = { number_of_replicas: 0, 'routing.allocation.exclude._name': 'es03' };
-    await search.indices.putSettings({ index: both, settings });
+    await search.indices.putSettings({ index: all, settings });
     await search.cluster.health({
       wait_for_events: 'languid',
       wait_for_no_relocating_shards: true,
@@ -87,20 +83,45 @@ export async function openCatalog(place: Place): Promise<(size: number) => Promi
     for (const bulks of inGroups(inGroups(listPlans().slice(filled, size), plansPerBulk), 3))
       await Promise.all(bulks.map((bulk) => add(bulk.map((make) => make()))));
     filled = size;
-    await untilMerged(search, both);
-    for (const each of both) while (!(await addCopies(search, each, defaultCopies))) await Bun.sleep(1_000);
-    await search.indices.refresh({ index: both });
-    // No consumer runs here that would record that the plans are searchable.
-    await store.redis.del(search.names.key('pending'), search.names.key(`pending:org:${org}`));
+    await untilMerged(search, all);
+    for (const each of all) while (!(await addCopies(search, each, defaultCopies))) await Bun.sleep(1_000);
+    await search.indices.refresh({ index: all });
+    for (const store of stores) await store.markSearchable();
   };
 }
 
-/** Stores a plan, and returns its revision. */
-async function create(store: Store, plan: Plan): Promise<string> {
-  const { objectId } = plan;
-  const document = { org, objects: listNodes(tree, plan).map(({ id }) => id), body: canonical(plan) };
-  const write = { plan: objectId, caller: { org, all: false }, actor: 'bench', trace: '' };
-  const answer = await commit(store, { operation: 'create', ...write, ...document }, deadlineMs);
-  if (answer.outcome !== 'committed') throw new Error(`${objectId} was not stored: ${answer.outcome}`);
-  return answer.revision;
+/** Creates a store and its index with the code of the place's checkout, to fill both directly. */
+async function openOwnStore(place: Place) {
+  const { root, names } = place;
+  const load = (file: string) => import(join(root, 'src/store', file));
+  const { commit }: typeof import('../../src/store/commit.ts') = await load('commit.ts');
+  const { closeStore, openStore, untilReady }: typeof import('../../src/store/connection.ts') =
+    await load('connection.ts');
+  const { search, index, write } = await openOwnIndex(place, root, names.scope);
+  const store = openStore(place.redisUrl, createLogger('bench', 'silent'), names);
+  place.started.defer(() => closeStore(store));
+  await untilReady(store.redis, deadlineMs);
+  await store.redis.hset(names.state, { store: storeId, live: index });
+
+  /** Stores a plan, and returns its revision. */
+  async function create(plan: Plan): Promise<string> {
+    const { objectId } = plan;
+    const document = { org, objects: listNodes(tree, plan).map(({ id }) => id), body: canonical(plan) };
+    const author = { caller: { org, all: false }, actor: 'bench', trace: '' };
+    const answer = await commit(
+      store,
+      { operation: 'create', plan: objectId, ...author, ...document },
+      deadlineMs,
+    );
+    if (answer.outcome !== 'committed') throw new Error(`${objectId} was not stored: ${answer.outcome}`);
+    return answer.revision;
+  }
+
+  return {
+    search,
+    index,
+    add: async (plans: readonly Plan[]) => write(plans, await Promise.all(plans.map(create))),
+    /** No consumer runs here that would record that the plans are searchable. */
+    markSearchable: () => store.redis.del(names.key('pending'), names.key(`pending:org:${org}`)),
+  };
 }

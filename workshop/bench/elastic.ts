@@ -5,10 +5,11 @@
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
-import { namePrefix, openCatalog, plainIndex } from './elastic-catalog.ts';
+import { openCatalog, plainIndex } from './elastic-catalog.ts';
 import { type PlanSearch, planSearches } from './elastic-searches.ts';
 import { federal } from './federal-market.ts';
 import { ownRoot, startRole } from './harness/processes.ts';
+import { toSide } from './harness/sides.ts';
 import { median } from './harness/statistics.ts';
 import { type Measure, type Pair, pairTurns, takeTurn } from './harness/turns.ts';
 import { measureSlice, pickCopay, type Slice } from './search-sides.ts';
@@ -41,17 +42,17 @@ export const elasticBench: Bench = {
   },
 };
 
-/** @param otherRoot the checkout of another commit, whose API then searches the same index */
+/** @param otherRoot the checkout of another commit, whose API then searches an index of its own with the same plans */
 async function measureSizes(place: Place, otherRoot?: string) {
   const sizes = readSizes(place);
-  const fillTo = await openCatalog(place);
-  const own = await startSide(place, 'Planbase', ownRoot);
+  const here = toSide(place, ownRoot, 'elastic');
+  const other = otherRoot === undefined ? undefined : toSide(place, otherRoot, 'elastic');
+  const fillTo = await openCatalog(here, other);
+  const own = await startSide(here, 'Planbase');
   const sides = [openPlain(place), own];
   const preload = ['--preload', './workshop/bench/servers/without-tokens.ts'];
-  const isComparing = otherRoot !== undefined;
-  const third = isComparing
-    ? await startSide(place, 'other commit', otherRoot)
-    : await startSide(place, 'without tokens', ownRoot, preload);
+  const isComparing = other !== undefined;
+  const third = await (other ? startSide(other, 'other commit') : startSide(here, 'without tokens', preload));
   const listSides = ({ usesTokens }: PlanSearch) => (isComparing || usesTokens ? [...sides, third] : sides);
   const reports: string[] = [];
   const measures: Measure[] = [];
@@ -106,14 +107,8 @@ function openPlain({ env, elasticsearchUrl }: Place): Side {
   };
 }
 
-async function startSide(
-  place: Place,
-  name: string,
-  root: string,
-  bunOptions: readonly string[] = [],
-): Promise<Side> {
-  const env = { ...place.env, NAME_PREFIX: namePrefix };
-  const { url, pid } = await startRole({ ...place, env }, 'api', root, bunOptions);
+async function startSide(place: Place, name: string, bunOptions: readonly string[] = []): Promise<Side> {
+  const { url, pid } = await startRole(place, 'api', place.root, bunOptions);
   const headers = { authorization: `Bearer ${place.token}` };
   return { name, apiPid: pid, send: (body) => post(`${url}/v1/elastic/plans/_search`, body, headers) };
 }

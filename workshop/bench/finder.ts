@@ -9,11 +9,11 @@ import { copyToNextYear, writeFederalFiles } from './federal-files.ts';
 import { listHoustonPlans } from './federal-market.ts';
 import { serveGzipped } from './harness/hosts.ts';
 import { ownRoot, type Serving, startApi, startRole } from './harness/processes.ts';
+import { startSides } from './harness/sides.ts';
 import { median } from './harness/statistics.ts';
 import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
-import { makeFolder, runDev, waitForReplicas } from './imports.ts';
+import { fillStore, makeFolder, runDev } from './imports.ts';
 import { countFirstVisit, type FirstScreen, openResults, recordQuote, timeFirstVisit } from './phone.ts';
-import { openRedis, untilProjected } from './plans.ts';
 
 const link = '#zipCode=77004&age=40&age=38&age=10&income=75000';
 const visits = 5;
@@ -26,7 +26,8 @@ export const finderBench: Bench = {
     'a first visit and a changed household on a phone, and their quote, in a county as large as Houston’s',
   async run(place) {
     const folder = await makeFolder(place);
-    const years = await importYears(place, folder);
+    const years = await writeYears(folder);
+    await fillStore(place, ...years);
     const folderUrl = await publish(place, years);
     const withClock = ['--preload', './test/support/skipping-clock.ts'];
     const api = await startRole(makePublic(place), 'api', ownRoot, withClock);
@@ -57,11 +58,14 @@ export const finderBench: Bench = {
   compare: comparePages,
 };
 
-/** Each side publishes a folder of its own from the same files. Their API processes read one store. */
+/** Each side publishes a folder of its own from the same files. It imports them into a store of its own, too. */
 async function comparePages(place: Place, roots: Pair<string>): Promise<Findings> {
   const folder = await makeFolder(place);
-  const years = await importYears(place, folder);
-  const apis = await takeTurn(roots, (root) => startApi(makePublic(place), root));
+  const years = await writeYears(folder);
+  const apis = await takeTurn(await startSides(place, roots), async (side) => {
+    await fillStore(side, ...years);
+    return startApi(makePublic(side));
+  });
   const sources = {
     folder: await Promise.all(mapPair(roots, (root) => publish(place, years, root))),
     server: mapPair(apis, ({ url }) => `${url}/explore${link}`),
@@ -91,14 +95,10 @@ async function comparePages(place: Place, roots: Pair<string>): Promise<Findings
   };
 }
 
-/** Imports two plan years, and returns the files of each. */
-async function importYears(place: Place, folder: string): Promise<string[][]> {
+/** Writes two plan years, and returns the files of each. */
+async function writeYears(folder: string): Promise<string[][]> {
   const before = await writeFederalFiles(folder, listHoustonPlans());
-  const years = [before, await copyToNextYear(before)];
-  for (const files of years) await runDev(place, ['import', ...files]);
-  await untilProjected(openRedis(place));
-  await waitForReplicas(place);
-  return years;
+  return [before, await copyToNextYear(before)];
 }
 
 /** Publishes and serves a folder. Returns the link to its results. */

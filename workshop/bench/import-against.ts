@@ -1,19 +1,20 @@
-/** Imports the files of a large state again, with each side's own command and API. */
+/** Imports the files of a large state again, with each side's own command, API, and store. */
 import { join } from 'node:path';
 import type { Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { listTexasPlans } from './federal-market.ts';
 import { startApi } from './harness/processes.ts';
+import { startSides } from './harness/sides.ts';
 import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
-import { makeFolder, measureImport, waitForReplicas } from './imports.ts';
-import { openRedis } from './plans.ts';
+import { fillStore, makeFolder } from './imports.ts';
 
 export async function compareRepeatedImport(place: Place, roots: Pair<string>): Promise<Findings> {
   const folder = await makeFolder(place);
   const files = await writeFederalFiles(folder, listTexasPlans());
-  await measureImport(place, openRedis(place), files);
-  await waitForReplicas(place);
-  const sides = await takeTurn(roots, async (root) => ({ root, url: (await startApi(place, root)).url }));
+  const sides = await takeTurn(await startSides(place, roots), async (side) => {
+    await fillStore(side, files);
+    return { root: side.root, url: (await startApi(side)).url };
+  });
   const turns = await takeTurns(sides, place.turns, ({ root, url }) =>
     importAgain(place, [join(root, 'dev'), 'import', ...files, '--url', url, '--token', place.token], folder),
   );

@@ -6,7 +6,7 @@ import { table } from '../../src/lib/terminal/print.ts';
 import type { LonePlace, Place } from './bench.ts';
 import { measurePeakMiB } from './harness/memory.ts';
 import { ownRoot } from './harness/processes.ts';
-import { untilProjected } from './plans.ts';
+import { openRedis, untilProjected } from './plans.ts';
 
 export type Measurement = readonly [name: string, value: number, unit: string];
 
@@ -26,8 +26,10 @@ export function startClock(): (name: string) => Measurement {
 }
 
 /** Runs `./dev import`, and returns what that process has used. */
-export async function runImport({ devEnv, started }: Place, files: readonly string[]) {
-  const importer = Bun.spawn([join(ownRoot, 'dev'), 'import', ...files], {
+export async function runImport({ root, apiUrl, token, devEnv, started }: Place, files: readonly string[]) {
+  // Only this checkout has the instance, which the command finds by itself.
+  const target = root === ownRoot ? [] : ['--url', apiUrl, '--token', token];
+  const importer = Bun.spawn([join(root, 'dev'), 'import', ...files, ...target], {
     // An import without a file of plans writes its findings here.
     cwd: dirname(files[0] ?? '.'),
     env: devEnv,
@@ -48,15 +50,22 @@ export async function measureImport(
   const since = startClock();
   await runImport(place, files);
   const stored = since('stored');
-  await untilProjected(redis, ['pending']);
+  await untilProjected(redis, ['pending'], place.names);
   const searchable = since('searchable');
-  await untilProjected(redis);
+  await untilProjected(redis, ['pending', 'pending:history'], place.names);
   return [stored, searchable, since('in the history')];
 }
 
+/** Imports each list of files, and waits until the engines have nothing left to do for them. */
+export async function fillStore(place: Place, ...imports: (readonly string[])[]): Promise<void> {
+  const redis = openRedis(place);
+  for (const files of imports) await measureImport(place, redis, files);
+  await waitForReplicas(place);
+}
+
 /** Waits until the search index, which must have plans, is no longer being filled and has its replica. */
-export async function waitForReplicas({ elasticsearchUrl }: Place): Promise<void> {
-  const readMapping = async () => (await fetch(`${elasticsearchUrl}/planbase-plans/_mapping`)).text();
+export async function waitForReplicas({ elasticsearchUrl, names }: Place): Promise<void> {
+  const readMapping = async () => (await fetch(`${elasticsearchUrl}/${names.plans}/_mapping`)).text();
   while ((await readMapping()).includes('isFilling')) await Bun.sleep(500);
 }
 

@@ -2,7 +2,7 @@ import { Redis } from 'ioredis';
 import { type Api, call, read } from '../../local/api.ts';
 import { toPlanPath } from '../../src/client/writes/send.ts';
 import { Names } from '../../src/names.ts';
-import { planNumber, unique } from '../../test/support/plans.ts';
+import { type Plan, planNumber, unique } from '../../test/support/plans.ts';
 import type { Place } from './bench.ts';
 import type { RequestKind } from './harness/load.ts';
 
@@ -23,6 +23,12 @@ export async function createPlan(
   return toPlanPath(body.objectId);
 }
 
+/** Creates a plan like `createPlan`, and returns the request that reads it. */
+export async function createRead(apiUrl: string, token: string, body?: Plan): Promise<RequestKind> {
+  const path = await createPlan(apiUrl, token, body);
+  return { method: 'GET', path, headers: { authorization: `Bearer ${token}` }, status: 200 };
+}
+
 /** Returns how long after a response a plan was searchable; undefined if no message announced it. */
 export async function searchableAfterMs(
   api: Api,
@@ -35,8 +41,6 @@ export async function searchableAfterMs(
   return timeline.searchable === undefined ? undefined : Date.parse(timeline.searchable) - answeredMs;
 }
 
-const names = new Names();
-
 export function openRedis({ redisUrl, started }: Place): Redis {
   const redis = new Redis(redisUrl);
   started.defer(async () => redis.disconnect());
@@ -44,7 +48,11 @@ export function openRedis({ redisUrl, started }: Place): Redis {
 }
 
 /** Waits until searches and the history, or those with these keys, have every write. Polls with cheap commands. */
-export async function untilProjected(redis: Redis, keys = ['pending', 'pending:history']): Promise<void> {
+export async function untilProjected(
+  redis: Redis,
+  keys = ['pending', 'pending:history'],
+  names = new Names(),
+): Promise<void> {
   // Consumers hurry while somebody looks.
   const look = () => void redis.publish(names.key('looks'), '');
   look();

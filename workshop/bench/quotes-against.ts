@@ -1,4 +1,4 @@
-/** Warm and cold quotes, and lists by premium, of two commits, whose API processes read one store with the plans of Texas. */
+/** Warm and cold quotes, and lists by premium, of two commits, each of which has a store with the plans of Texas. */
 import { call } from '../../local/api.ts';
 import type { Quote } from '../../src/plan/types.ts';
 import type { Place } from './bench.ts';
@@ -8,9 +8,9 @@ import { family, listAreas, toListKind, toListPath, toQuoteKind } from './federa
 import { measureCpuTurns } from './harness/compare.ts';
 import { untilIdle } from './harness/cpu.ts';
 import { type Serving, startApi } from './harness/processes.ts';
+import { startSides } from './harness/sides.ts';
 import { type Findings, type Measure, mapPair, type Pair, takeTurn, toMeasure } from './harness/turns.ts';
-import { makeFolder, measureImport, waitForReplicas } from './imports.ts';
-import { openRedis } from './plans.ts';
+import { fillStore, makeFolder } from './imports.ts';
 
 /** Each insurer sells in five consecutive rating areas, so counties of areas that far apart share no plan. */
 const areaStep = 5;
@@ -22,12 +22,13 @@ type Answers = Map<string, Pair<unknown>>;
 
 export async function compareQuotes(place: Place, roots: Pair<string>): Promise<Findings> {
   const plans = listTexasPlans();
-  await measureImport(place, openRedis(place), await writeFederalFiles(await makeFolder(place), plans));
-  await waitForReplicas(place);
+  const files = await writeFederalFiles(await makeFolder(place), plans);
+  const sides = await startSides(place, roots);
+  await takeTurn(sides, (side) => fillStore(side, files));
   const areas = listAreas(plans).map((markets) => markets.map(({ county }) => county));
   const answers: Answers = new Map();
   // This comes first, so that neither side's cold quotes meet cold engines.
-  const warm = await measureWarm(place, roots, areas.flat(), answers);
+  const warm = await measureWarm(place, sides, areas.flat(), answers);
   const cold: Pair<number>[] = [];
   const backToBack: Pair<number>[] = [];
   // Every round starts four processes, so there are about half as many cold counties as slices.
@@ -42,7 +43,10 @@ export async function compareQuotes(place: Place, roots: Pair<string>): Promise<
       [backToBack, [unknown]],
     ] as const) {
       await using started = new AsyncDisposableStack();
-      const apis = await startWarmedUp({ ...place, started }, roots, known);
+      const apis = await startWarmedUp(
+        mapPair(sides, (side) => ({ ...side, started })),
+        known,
+      );
       for (const batch of batches) {
         const both = await takeTurn(apis, (api) => timeQuotes(place, api, batch), turns.length);
         turns.push(mapPair(both, ({ tookMs }) => tookMs));
@@ -61,9 +65,9 @@ export async function compareQuotes(place: Place, roots: Pair<string>): Promise<
   return { measures, answers };
 }
 
-async function measureWarm(place: Place, roots: Pair<string>, counties: readonly string[], answers: Answers) {
+async function measureWarm(place: Place, sides: Pair<Place>, counties: readonly string[], answers: Answers) {
   await using started = new AsyncDisposableStack();
-  const apis = await takeTurn(roots, (root) => startApi({ ...place, started }, root));
+  const apis = await takeTurn(sides, (side) => startApi({ ...side, started }));
   for (const county of counties)
     answers.set(`county ${county}`, await takeTurn(apis, (api) => quote(place, api, county)));
   await takeTurn(apis, ({ pid }) => untilIdle(pid));
@@ -96,9 +100,9 @@ async function measureLists(
 }
 
 /** Starts new processes, which have compiled the code for loading and quoting, but hold only these counties. */
-function startWarmedUp(place: Place, roots: Pair<string>, counties: readonly string[]) {
-  const start = async (root: string) => {
-    const api = await startApi(place, root);
+function startWarmedUp(sides: Pair<Place>, counties: readonly string[]) {
+  const start = async (place: Place) => {
+    const api = await startApi(place);
     await timeQuotes(
       place,
       api,
@@ -106,7 +110,7 @@ function startWarmedUp(place: Place, roots: Pair<string>, counties: readonly str
     );
     return api;
   };
-  return Promise.all(mapPair(roots, start));
+  return Promise.all(mapPair(sides, start));
 }
 
 /** Times quotes, one after the other. Then waits for what the process loads in the background. */

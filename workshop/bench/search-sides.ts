@@ -1,10 +1,18 @@
 /** The ways in which the benchmark `search` asks one question, and the measurement of each. */
 import type { Place } from './bench.ts';
 import { cpuUsOfProcesses, listPidsOf } from './harness/cpu.ts';
-import { type Serving, startApi } from './harness/processes.ts';
+import type { Serving } from './harness/processes.ts';
 import type { Shape } from './search-catalogs.ts';
 
-export interface Contender {
+/** A checkout's index of a catalog, and its API process. */
+export interface Side {
+  readonly index: string;
+  readonly api: Serving;
+  /** Indexes one of the plans again. */
+  writeOne(): Promise<void>;
+}
+
+export interface Contender extends Pick<Side, 'writeOne'> {
   readonly name: 'here' | 'other commit' | 'here, by path' | 'plain join';
   /** Undefined if it asks Elasticsearch directly. */
   readonly apiPid?: number;
@@ -22,22 +30,18 @@ const sliceMs = 500;
 /** Returns an amount from 40 to 60 that no cache of Elasticsearch has seen. */
 export const pickCopay = () => 40 + 20 * Math.random();
 
-/** Starts an API process of each checkout, all on one store. */
-export const startApis = (place: Place, roots: readonly string[], namePrefix: string): Promise<Serving[]> =>
-  Promise.all(
-    roots.map((root) => startApi({ ...place, env: { ...place.env, NAME_PREFIX: namePrefix } }, root)),
-  );
-
-/** Begins with one contender for each API. */
-export function listContenders(
-  place: Place,
-  apis: readonly Serving[],
-  index: string,
-  shape: Shape,
-): Contender[] {
+/** Begins with one contender for each side, of which this checkout's is the first. */
+export function listContenders(place: Place, sides: readonly Side[], shape: Shape): Contender[] {
+  const [own] = sides;
+  if (own === undefined) return [];
   const headers = { authorization: `Bearer ${place.token}` };
-  const throughApi = (name: Contender['name'], { url, pid }: Serving, toRequest: Shape['toRequest']) => ({
+  const throughApi = (
+    name: Contender['name'],
+    { api: { url, pid }, writeOne }: Side,
+    toRequest: Shape['toRequest'],
+  ) => ({
     name,
+    writeOne,
     apiPid: pid,
     ask(copay: number) {
       const request = toRequest(copay);
@@ -51,12 +55,12 @@ export function listContenders(
   const nodes = (place.env['ELASTICSEARCH_URLS'] ?? place.elasticsearchUrl).split(',');
   let sentCount = 0;
   const askDirectly = (copay: number) =>
-    send(`${nodes[sentCount++ % nodes.length]}/${index}/_search`, {}, toRequest(copay));
+    send(`${nodes[sentCount++ % nodes.length]}/${own.index}/_search`, {}, toRequest(copay));
   const isList = typeof toRequest(0) === 'string';
   return [
-    ...apis.map((api, at) => throughApi(at === 0 ? 'here' : 'other commit', api, toRequest)),
-    ...(toPathQuery && apis[0] ? [throughApi('here, by path', apis[0], toPathQuery)] : []),
-    ...(isList ? [] : [{ name: 'plain join' as const, ask: askDirectly }]),
+    ...sides.map((side) => throughApi(side === own ? 'here' : 'other commit', side, toRequest)),
+    ...(toPathQuery ? [throughApi('here, by path', own, toPathQuery)] : []),
+    ...(isList ? [] : [{ name: 'plain join' as const, ask: askDirectly, writeOne: own.writeOne }]),
   ];
 }
 
@@ -77,7 +81,7 @@ async function send(url: string, headers: object, query?: object | string): Prom
  */
 export async function measureSlice(
   place: Place,
-  { apiPid, ask }: Omit<Contender, 'name'>,
+  { apiPid, ask }: Pick<Contender, 'apiPid' | 'ask'>,
   clients: number,
   prepare?: () => Promise<void>,
 ): Promise<Slice> {

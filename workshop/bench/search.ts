@@ -1,13 +1,14 @@
 /**
  * What a search costs as users run it: through the API, on three nodes, with a replica, and with bounds that no cache
- * has seen. All sides search one index, because two indexes of the same plans can differ by more than their code does.
+ * has seen. Each commit searches an index that its own code has filled with the same plans.
  */
 import { addCopies, defaultCopies } from '../../src/es/copies.ts';
 import { inGroups } from '../../src/lib/groups.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { openOwnIndex, storeId, untilMerged } from './harness/own-index.ts';
-import { ownRoot } from './harness/processes.ts';
+import { ownRoot, startApi } from './harness/processes.ts';
+import { toSide } from './harness/sides.ts';
 import { median } from './harness/statistics.ts';
 import { type Pair, pairTurns } from './harness/turns.ts';
 import { openRedis } from './plans.ts';
@@ -17,8 +18,8 @@ import {
   listContenders,
   measureSlice,
   pickCopay,
+  type Side,
   type Slice,
-  startApis,
 } from './search-sides.ts';
 
 const plansPerBulk = 200;
@@ -54,15 +55,15 @@ async function measure(place: Place, roots: readonly string[]) {
   const rows: Row[] = [];
   const answers = new Map<string, Pair<unknown>>();
   for (const catalog of catalogs) {
-    const { index, writeOne } = await fill(place, catalog);
-    const apis = await startApis(place, roots, catalog.name);
-    const toContenders = (shape: Shape) => listContenders(place, apis, index, shape);
+    const sides: Side[] = [];
+    for (const root of roots) sides.push(await openSide(toSide(place, root, catalog.name), catalog));
+    const toContenders = (shape: Shape) => listContenders(place, sides, shape);
     console.log(`${catalog.name}: warming up …`);
     await warmUp(catalog.shapes.slice(0, 1).flatMap(toContenders));
     for (const shape of catalog.shapes) {
       const name = `${catalog.name}: ${shape.name}`;
       const contenders = toContenders(shape);
-      const row = { name, slices: await takeSlices(place, contenders, shape, writeOne) };
+      const row = { name, slices: await takeSlices(place, contenders, shape) };
       console.log(describe([row]));
       rows.push(row);
       const [own, other] = await Promise.all(contenders.slice(0, roots.length).map(({ ask }) => ask(50)));
@@ -72,9 +73,10 @@ async function measure(place: Place, roots: readonly string[]) {
   return { rows, answers };
 }
 
-/** Fills an index as two consumers do, and then gives it its replica. */
-async function fill(place: Place, { name, listPlans }: Catalog) {
-  const { search, index, write } = await openOwnIndex(place, ownRoot, name);
+/** Fills an index as two consumers do, gives it its replica, and starts an API process for it. */
+async function openSide(place: Place, { listPlans }: Catalog): Promise<Side> {
+  const name = place.names.scope;
+  const { search, index, write } = await openOwnIndex(place, place.root, name);
   await openRedis(place).hset(search.names.state, { store: storeId, live: index });
   const plans = listPlans();
   console.log(`${name}: indexing ${plans.length} plans …`);
@@ -82,7 +84,11 @@ async function fill(place: Place, { name, listPlans }: Catalog) {
     await Promise.all(bulks.map((bulk) => write(bulk.map((make) => make()))));
   await untilMerged(search, index);
   while (!(await addCopies(search, index, defaultCopies))) await Bun.sleep(1_000);
-  return { index, writeOne: () => write(plans.splice(0, 1).map((make) => make())) };
+  return {
+    index,
+    api: await startApi(place),
+    writeOne: () => write(plans.splice(0, 1).map((make) => make())),
+  };
 }
 
 /** Each catalog needs this, because its shard may be on a node that has not searched yet. */
@@ -94,16 +100,16 @@ async function warmUp(contenders: readonly Contender[]): Promise<void> {
       await Promise.all(Array.from({ length: warmUpClients }, () => ask(pickCopay())));
 }
 
-async function takeSlices(
-  place: Place,
-  contenders: readonly Contender[],
-  shape: Shape,
-  writeOne: () => Promise<void>,
-) {
+async function takeSlices(place: Place, contenders: readonly Contender[], shape: Shape) {
   const slices = new Map(contenders.map(({ name }): [Contender['name'], Slice[]] => [name, []]));
   for (let turn = -warmUpSlices; turn < place.slices; turn++) {
     for (const contender of turn % 2 === 0 ? contenders : contenders.toReversed()) {
-      const slice = await measureSlice(place, contender, shape.clients ?? 1, shape.followsWrite && writeOne);
+      const slice = await measureSlice(
+        place,
+        contender,
+        shape.clients ?? 1,
+        shape.followsWrite && contender.writeOne,
+      );
       if (turn >= 0) slices.get(contender.name)?.push(slice);
     }
   }

@@ -8,6 +8,7 @@ import { largePlan, type Plan, unique } from '../../test/support/plans.ts';
 import type { Bench, Place } from './bench.ts';
 import { measureCpuTurns } from './harness/compare.ts';
 import { startApi } from './harness/processes.ts';
+import { toSide } from './harness/sides.ts';
 import { median } from './harness/statistics.ts';
 import { mapPair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
 import { createRequest, openRedis } from './plans.ts';
@@ -20,7 +21,7 @@ export const writesBench: Bench = {
   async compare(place, roots) {
     const redis = place.processes.filter(({ name }) => name === 'redis').map(({ pid }) => pid);
     const request = createRequest(place.token);
-    const apis = await takeTurn(roots, (root) => startApi(place, root));
+    const apis = await takeTurn(roots, (root) => startApi(toSide(place, root)));
     const [subject, baseline] = mapPair(apis, ({ url, pid }) => ({ url, pids: [pid, ...redis], request }));
     const turns = await measureCpuTurns(place, { subject, baseline, connections: 8, polls: false });
     return {

@@ -11,7 +11,8 @@ import { copyToNextYear, writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 import { type CountyMarket, listAreas, shopper } from './federal-quotes.ts';
 import { untilIdle } from './harness/cpu.ts';
-import { ownRoot, startApi, startRole } from './harness/processes.ts';
+import { startApi, startRole } from './harness/processes.ts';
+import { startSides } from './harness/sides.ts';
 import { thinIndex } from './harness/thin-index.ts';
 import { mapPair, takeTurn, toMeasure } from './harness/turns.ts';
 import { type Measurement, makeFolder, runImport, toTable } from './imports.ts';
@@ -32,8 +33,10 @@ export const yearsBench: Bench = {
   },
   async compare(place, roots) {
     const plans = listPlans();
-    await importYears(place, plans);
-    const turn = await takeTurn(roots, (root) => measureApi(place, plans, root));
+    const turn = await takeTurn(await startSides(place, roots), async (side) => {
+      await importYears(side, plans);
+      return measureApi(side, plans);
+    });
     return {
       measures: [
         toMeasure('API with all markets and a full plan cache, MiB', [turn], ({ resident }) => resident),
@@ -58,7 +61,7 @@ async function importYears(place: Place, plans: readonly StandardPlan[]): Promis
   const facts: Measurement[] = [];
   for (const [index, files] of years.entries()) {
     await runImport(place, files);
-    await untilProjected(redis);
+    await untilProjected(redis, ['pending', 'pending:history'], place.names);
     facts.push(...(await measureRedis(redis, `Redis after year ${index + 1}`)));
   }
   return facts;
@@ -82,9 +85,9 @@ async function measureRedis(redis: Redis, name: string): Promise<Measurement[]> 
   ];
 }
 
-async function measureApi(place: Place, plans: readonly StandardPlan[], root = ownRoot) {
+async function measureApi(place: Place, plans: readonly StandardPlan[]) {
   await using started = new AsyncDisposableStack();
-  const { url, pid } = await startApi({ ...place, started }, root);
+  const { url, pid } = await startApi({ ...place, started });
   const api = { url, token: await place.fetchToken(defaultTokenRequest) };
   const counties = listAreas(plans).flat();
   const renewals: Record<string, Quote['renewal']> = {};

@@ -38,7 +38,7 @@ export const startServer = (place: Place, name: string, args: readonly string[],
 export async function startRole(
   place: Place,
   role: string,
-  root = ownRoot,
+  root = place.root,
   bunOptions: readonly string[] = [],
 ): Promise<Serving> {
   const env = { ...place.env, ...(await readCollectorVariables(role, root)) };
@@ -46,7 +46,7 @@ export async function startRole(
   return await start({ ...place, env }, root === ownRoot ? role : `other-${role}`, command, '/readyz', root);
 }
 
-export const startApi = (place: Place, root = ownRoot): Promise<Serving> => startRole(place, 'api', root);
+export const startApi = (place: Place): Promise<Serving> => startRole(place, 'api');
 
 async function readCollectorVariables(role: string, root: string) {
   const file = join(root, 'src/config/collector.ts');
