@@ -1,8 +1,9 @@
 /** What a list by custom fields costs beside one by a plan's usual fields. Each has a bound that no cache has seen. */
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench } from './bench.ts';
-import { namePrefix, openCatalog } from './elastic-catalog.ts';
+import { openCatalog } from './elastic-catalog.ts';
 import { ownRoot, startRole } from './harness/processes.ts';
+import { toSide } from './harness/sides.ts';
 import { median } from './harness/statistics.ts';
 import { measureSlice, pickCopay } from './search-sides.ts';
 
@@ -14,13 +15,10 @@ export const customListsBench: Bench = {
   about: 'a list with a custom filter and sort in 4,000 plans, beside one by state and deductible',
   parts: ['redis', 'issuer', 'es01', 'es02', 'es03'],
   async run(place) {
-    const fillTo = await openCatalog(place);
+    const side = toSide(place, ownRoot, 'elastic');
+    const fillTo = await openCatalog(side);
     await fillTo(plans);
-    const { url } = await startRole(
-      { ...place, env: { ...place.env, NAME_PREFIX: namePrefix } },
-      'api',
-      ownRoot,
-    );
+    const { url } = await startRole(side, 'api', ownRoot);
     async function list(query: string) {
       const headers = { authorization: `Bearer ${place.token}` };
       const text = await (await fetch(`${url}/v1/plans?include=total&limit=20&${query}`, { headers })).text();
