@@ -105,3 +105,10 @@
 - step: Remove `REQUIRE_ORG_PREFIX` from your settings.
   names:
     - REQUIRE_ORG_PREFIX
+
+- step: In a regenerated client, convert a plan before you write it back.
+  declarations:
+    - '^api_plans\.go: func \(r Api(Create|Replace)PlanRequest\) Plan\('
+    - '/PlansApi\.java: .* (create|replace)Plan\(.*Plan plan\)'
+    - '^model_transaction_write\.go: .*\bPlan\b'
+    - '/TransactionWrite\.java: .*\bPlan\b'

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { parseDocument, visit } from 'yaml';
 
 test('the contract has no linter findings', () => {
   const command = ['node_modules/.bin/redocly', 'lint', 'openapi.yaml', '--config', 'contracts/redocly.yaml'];
@@ -7,6 +8,16 @@ test('the contract has no linter findings', () => {
   });
   if (stdout.length === 0) throw new Error(`the linter failed: ${stderr}`);
   expect(JSON.parse(`${stdout}`)).toMatchObject({ totals: { errors: 0, warnings: 0 }, problems: [] });
+});
+
+test("the contract has at most 50 YAML aliases, which is the limit of OpenAPI Generator's parser", async () => {
+  let aliases = 0;
+  visit(parseDocument(await Bun.file('openapi.yaml').text()), {
+    Alias() {
+      aliases++;
+    },
+  });
+  expect(aliases).toBeWithin(1, 51);
 });
 
 const contract = await Bun.file('src/routes/generated/openapi.json').text();
