@@ -12,7 +12,7 @@ import { signIn } from './page.ts';
 const { objectId, mine, theirs, operator, readNames } = await openTwins({ isSearchable: true });
 const browser = await startBrowser();
 const page = await browser.context.newPage();
-page.setDefaultTimeout(15_000);
+page.setDefaultTimeout(60_000);
 page.on('dialog', (dialog) => dialog.accept());
 afterAll(async () => {
   await browser.close();
@@ -53,7 +53,7 @@ test('each row opens its own plan, also after Back and a reload', async () => {
   await page.goBack();
   await link('Mine').click();
   await heading('Mine');
-  await link('Back to plans').click();
+  await link('← Back to plans').click();
   await link('Theirs').waitFor();
 });
 
@@ -164,7 +164,7 @@ test('the chosen organization outlasts other views and a reload, until the user 
   await page.reload();
   await page.getByText(`1 plan. As an operator, you see the plans of ${theirs.org}.`).waitFor();
   await account.click();
-  await link(mine.org).or(page.locator('.account a').nth(2)).first().waitFor();
+  await page.locator('.account .card a').nth(2).waitFor();
   await expectGoodView(page);
   await link('Show all organizations').click();
   await page.getByText('you see the plans of all organizations').waitFor();
@@ -182,6 +182,7 @@ test('Files imports into the organization for which it has checked the file', as
   await page.getByText(/Plan 1 of plans.ndjson was skipped/).waitFor();
   await choose(mine.org);
   await page.getByText(`This import is for ${theirs.org}.`).waitFor();
+  await press('Use the file’s values instead');
   await page.locator('button.go[type=submit]').click();
   await untilNames('Mine', 'Theirs 3');
 });

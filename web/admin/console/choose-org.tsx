@@ -4,8 +4,8 @@ import { planbase } from '../../client.ts';
 import { navigate, readQuery, toHref } from '../../navigation/location.ts';
 import { readOrg } from '../../organization.ts';
 
-/** The menu links to the organizations with the most objects. Others can be typed. */
-const maxListed = 10;
+/** The menu links to the organizations with the most objects, few enough to keep Sign out in view. Others can be typed. */
+const maxListed = 5;
 
 async function listOrgs(signal: AbortSignal): Promise<string[]> {
   const body = { size: 0, aggs: { orgs: { terms: { field: '_org', size: maxListed } } } } as const;

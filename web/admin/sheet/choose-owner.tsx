@@ -40,10 +40,12 @@ function Owners({ objectId, orgs }: { readonly objectId: string; readonly orgs: 
         text={`Several organizations use the ID ${objectId}.`}
       />
       <div class="overlap">
-        <ul class="card part" aria-label="Organizations">
+        <ul class="card part row" aria-label="Organizations">
           {orgs.map((org) => (
             <li key={org} translate={false}>
-              <Link to={toPlan(objectId, org)}>{org}</Link>
+              <Link class="button" to={toPlan(objectId, org)}>
+                {org}
+              </Link>
             </li>
           ))}
         </ul>
