@@ -8,8 +8,12 @@ import { readPlan } from '../store/reads.ts';
 import type { Context } from './context.ts';
 import { findRevision, openHistory } from './revisions.ts';
 
-/** How many of a plan's newest revisions are searched for a mistake that an undo brings back. */
-const maxRevisions = 1_000;
+/** How many more revisions a request may read to find the mistakes that its undo brings back. */
+export interface RevisionBudget {
+  left: number;
+}
+
+export const openRevisionBudget = (): RevisionBudget => ({ left: 1_000 });
 
 /** Returns the mistakes of a plan that none of these stored bodies has. They are parsed only if that matters. */
 export function omitKnownMistakes(plan: PlanInput, bodies: readonly (string | undefined)[]): Mistake[] {
@@ -27,22 +31,24 @@ export async function findNewMistakes(store: Store, caller: Caller, plan: PlanIn
 }
 
 /**
- * Like `findNewMistakes`, but also accepts the mistakes of the plan's earlier revisions. To undo several writes of one
+ * Like `findNewMistakes`, but also accepts the mistakes of the plan's newest revisions. To undo several writes of one
  * plan, a client calculates the result itself, and sends it as a whole. Throws `Failure`.
  */
 export async function findUnprecedentedMistakes(
   context: Context,
   caller: Caller,
   plan: PlanInput,
+  budget: RevisionBudget,
   signal: AbortSignal,
 ): Promise<Mistake[]> {
   let mistakes = await findNewMistakes(context.store, caller, plan);
-  if (mistakes.length === 0) return [];
+  if (mistakes.length === 0 || budget.left === 0) return mistakes;
   const scope = await openHistory(context, caller, undefined, signal);
   const filter = { ...scope, plans: [plan.objectId], before: undefined };
-  const bounds = { limit: maxRevisions, timeoutMs: context.searchTimeoutMs, signal };
+  const bounds = { limit: budget.left, timeoutMs: context.searchTimeoutMs, signal };
   for (const { revision } of (await findRevisions(context.search, filter, bounds)).items) {
     signal.throwIfAborted();
+    budget.left--;
     const earlier = await findRevision(context, caller, plan.objectId, revision);
     const lacking = new Set(omitKnownMistakes(plan, [earlier?.body]).map(({ pointer }) => pointer));
     mistakes = mistakes.filter(({ pointer }) => lacking.has(pointer));

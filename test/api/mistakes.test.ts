@@ -1,10 +1,13 @@
 import { afterAll, describe, expect, test } from 'bun:test';
 import { Undo } from '../../insurance/plan-files/change-sets/undo.ts';
 import { listWrites } from '../../src/client/change-sets/history.ts';
+import { openSearch } from '../../src/es/client.ts';
+import { findUnprecedentedMistakes } from '../../src/handlers/new-mistakes.ts';
 import { toDocument } from '../../src/handlers/plan-document.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore } from '../../src/store/connection.ts';
-import { call } from '../support/planbase.ts';
+import { atEnd } from '../support/at-end.ts';
+import { call, elasticsearch } from '../support/planbase.ts';
 import { openInstanceStore } from '../support/store.ts';
 import { openOrg, patch, put, remove, undo } from '../support/transactions.ts';
 import { whenVisible } from '../support/when-visible.ts';
@@ -96,6 +99,26 @@ describe.each([
     await new Undo(request, await listWrites(request, { changeSet })).run();
     expect(await get(toPath(plan))).toMatchObject(plan);
   });
+});
+
+test("the writes of an undo share one budget of revisions to search for their plans' mistakes", async () => {
+  const plans = [newPlan({ state: 'TZ' }), newPlan({ state: 'TZ' })];
+  let token: string;
+  for (const plan of plans) {
+    await storeUnchecked(plan);
+    token = (await send('PATCH', toPath(plan), { state: 'TX' }, any)).headers.get('change-token');
+  }
+  const headers = { ...authorized, 'change-token': token };
+  await whenVisible(() => call('GET', `${toPath(plans[1])}/revisions`, { headers }));
+  const search = openSearch([elasticsearch], 60_000);
+  atEnd(() => search.close());
+  const context = { store, search, searchTimeoutMs: 60_000, waits: { untilStored: async () => {} } };
+  const budget = { left: 3 };
+  const find = (plan) =>
+    findUnprecedentedMistakes(context, { all: true }, plan, budget, new AbortController().signal);
+  expect(await find(plans[0])).toEqual([]);
+  expect(await find(plans[1])).toMatchObject([{ pointer: '/state' }]);
+  expect(budget.left).toBe(0);
 });
 
 test('an undo is refused if it would put an earlier start behind a later end', async () => {
