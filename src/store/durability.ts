@@ -157,15 +157,10 @@ function listStorageRisks(durability: Durability): Risk[] {
   return [...listFsyncRisks(durability), ...(isIgnoring ? [{ text: ignoredReplicas, settings: [] }] : [])];
 }
 
-function listFsyncRisks({ isAppendOnly, fsync, pausesFsync }: Durability): Risk[] {
-  if (!isAppendOnly) return [];
-  if (fsync === undefined) {
-    const text = 'appendfsync is unknown, because Redis refuses CONFIG GET. Make sure it is set to always.';
-    return [{ text, settings: [['appendfsync', 'always']] }];
-  }
-  const danger =
-    'Redis does not sync its append-only file during a rewrite, so a machine crash loses acknowledged writes.';
-  return pausesFsync ? [toRisk(danger, ['no-appendfsync-on-rewrite', 'no'])] : [];
+function listFsyncRisks({ isAppendOnly, fsync }: Durability): Risk[] {
+  if (!isAppendOnly || fsync !== undefined) return [];
+  const text = 'appendfsync is unknown, because Redis refuses CONFIG GET. Make sure it is set to always.';
+  return [{ text, settings: [['appendfsync', 'always']] }];
 }
 
 async function readReplicaState({ redis }: Store): Promise<ReplicaState | undefined> {

@@ -18,6 +18,7 @@ test.each([
   [{ ...defaults, fsync: undefined }, '`--appendonly yes --appendfsync always`'],
   [{ ...safe, fsync: 'everysec' }, '`--appendfsync always`'],
   [{ ...safe, fsync: 'no' }, '`--appendfsync always`'],
+  [{ ...safe, pausesFsync: true }, '`--no-appendfsync-on-rewrite no`'],
   [{ ...safe, evictionPolicy: 'volatile-lru' }, '`--maxmemory-policy noeviction`'],
   [{ ...defaults, evictionPolicy: 'allkeys-lru' }, 'noeviction --appendonly yes --appendfsync always`'],
   [

@@ -26,7 +26,7 @@ export function findWriteRefusal(persistence: Persistence): Risk | undefined {
 export const evictsKeys = ({ evictionPolicy }: Persistence): boolean => evictionPolicy !== 'noeviction';
 
 function listFaults(persistence: Persistence): Risk[] {
-  const { evictionPolicy, service, isAppendOnly, isWritingFirstFile, fsync } = persistence;
+  const { evictionPolicy, service, isAppendOnly, isWritingFirstFile, fsync, pausesFsync } = persistence;
   const faults: Risk[] = [];
   const add = (text: string, ...settings: Setting[]) => faults.push({ text, settings });
   if (evictsKeys(persistence)) {
@@ -42,6 +42,11 @@ function listFaults(persistence: Persistence): Risk[] {
   } else if (fsync !== undefined && fsync !== 'always') {
     const text = `Redis does not sync each write to disk (appendfsync ${fsync}), so a machine crash would lose confirmed writes.`;
     add(text, syncAlways);
+  }
+  if (pausesFsync) {
+    const text =
+      'Redis does not sync its append-only file during a rewrite, so a machine crash would lose confirmed writes.';
+    add(text, ['no-appendfsync-on-rewrite', 'no']);
   }
   if (isWritingFirstFile)
     add('Redis has not finished writing its first append-only file, so a restart would lose data.');

@@ -136,12 +136,15 @@ test('a command that keeps writing notices a changed setting', async () => {
   await until('a write is refused', 60_000, () => create(crypto.randomUUID()).then(() => false, isRefused));
 });
 
-test.each([
-  ['no-appendfsync-on-rewrite', 'yes', 'Set no-appendfsync-on-rewrite no'],
-  ['maxmemory', '0', 'Set maxmemory'],
-])('warns about the Redis setting %s %s', async (name, value, warning) => {
-  await set(name, value);
-  expect(listWarnings(await checkDurability(store))).toEqual([expect.stringContaining(warning)]);
+test('refuses a Redis that does not sync during a rewrite', async () => {
+  await set('no-appendfsync-on-rewrite', 'yes');
+  await checkDurability(store);
+  await expect(requireWritable(store)).rejects.toThrow('--no-appendfsync-on-rewrite no');
+});
+
+test('warns about a Redis without a memory limit', async () => {
+  await set('maxmemory', '0');
+  expect(listWarnings(await checkDurability(store))).toEqual([expect.stringContaining('Set maxmemory')]);
   await requireWritable(store);
 });
 
