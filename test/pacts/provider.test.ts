@@ -9,6 +9,7 @@ import { atEnd, makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';
 import { largePlan, planNumber, unique } from '../support/plans.ts';
+import { freePort } from '../support/ports.ts';
 import { brokerToken, startBroker } from './broker.fixture.ts';
 
 const folder = makeFolder();
@@ -220,4 +221,10 @@ test.each([
 ])('pact %p says what is wrong', async (args, expected, message) => {
   const { code, errors } = await verify(args);
   expect([code, errors]).toEqual([expected, expect.stringContaining(message)]);
+});
+
+test("pact refuses to send a broker's credentials to a second server", async () => {
+  const other = `http://127.0.0.1:${freePort()}/pact.json`;
+  const { code, errors } = await verify(['--broker', api, other], { PACT_BROKER_TOKEN: 'secret' });
+  expect([code, errors]).toEqual([2, expect.stringContaining('credentials would go to both')]);
 });

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { userPath } from '../../cli/user-path.ts';
 import { org } from '../../contracts/consumers/plans.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
-import { chooseInstance } from '../../local/instance.ts';
+import { chooseInstance, type Environment } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken, requireOrg } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -46,6 +46,7 @@ export const pact = defineCommand(
     if (publish === '') throw new UsageError('--publish needs a version.');
     if (publish !== undefined && !operands.every(isUrl))
       throw new UsageError('--publish works only with pacts from a broker, not with files.');
+    requireOneOrigin([broker ?? [], operands].flat().filter(isUrl), env);
     const choice: Choice = {
       ...(operands.length > 0 && { pactUrls: operands.map(toSource) }),
       ...(broker !== undefined && {
@@ -64,6 +65,15 @@ export const pact = defineCommand(
 );
 
 const isUrl = (text: string) => /^https?:\/\//.test(text) && URL.canParse(text);
+
+/** Pact's verifier sends the broker's credentials to every URL. Throws `UsageError` if that would be another server, too. */
+function requireOneOrigin(urls: readonly string[], env: Environment): void {
+  const [first, other] = new Set(urls.map((url) => new URL(url).origin));
+  if (other !== undefined && (env['PACT_BROKER_TOKEN'] || env['PACT_BROKER_PASSWORD']))
+    throw new UsageError(
+      `The broker's credentials would go to both ${first} and ${other}. Run the command once for each, with its own.`,
+    );
+}
 
 function toSource(operand: string): string {
   if (isUrl(operand)) return operand;
