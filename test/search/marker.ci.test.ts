@@ -75,6 +75,9 @@ test('searches, lists and suggestions get 503 while a plan lacks the marker', as
 test('searches work during a rebuild, until another version writes a plan without the marker', async () => {
   await redis.hset(state, 'rebuild', 2);
   expect((await send(byDeductible)).status).toBe(200);
+  proxy.searches.length = 0;
+  expect((await send(byDeductible)).status).toBe(200);
+  expect(proxy.searches.filter((sent) => sent.includes('hasEntryForms":true'))).toHaveLength(1);
   await write('a', outdated);
   expect((await send(byDeductible)).status).toBe(503);
   await redis.hdel(state, 'rebuild');
