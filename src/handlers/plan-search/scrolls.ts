@@ -16,7 +16,7 @@ import { toRefusal } from './respond.ts';
 import { type Searched, type Written, writeResult } from './response.ts';
 import { findIn, readDurationMs, type Snapshot, seal, withNewSnapshot } from './snapshots.ts';
 
-/** The content of a scroll's ID. During an upgrade, a process of the neighboring release may serve any page. */
+/** The content of a scroll's ID. */
 interface Scroll extends Snapshot {
   /** The scroll's search. */
   readonly body?: JsonObject;
