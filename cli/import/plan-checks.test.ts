@@ -85,6 +85,8 @@ test('variants that the files lack are read from the store', async () => {
   expect(await check([silver87])).toEqual([]);
   expect(await check([silver87], { store })).toEqual([...named(1), summary('1 plan')]);
   expect(await check([silver87], { store, after: (checks) => checks.delete(silver73.objectId) })).toEqual([]);
+  const deleteOthers = (checks) => checks.delete(silver73.objectId, 'other.example');
+  expect(await check([silver87], { store, after: deleteOthers })).not.toEqual([]);
   const after = (checks) => checks.refuse(silver87.objectId);
   expect(await check([silver87, silver94], { store, after })).toEqual([]);
   const alone = [expect.stringMatching(/^Checked 1 plan without some variants/)];

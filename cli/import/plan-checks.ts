@@ -8,6 +8,7 @@ import { JsonDoubts } from '../../insurance/plan-files/json/doubts.ts';
 import type { Step } from '../../insurance/plan-files/steps.ts';
 import { checkPlan } from '../../insurance/rules/checks/check-plan.ts';
 import { listSiblingIds, listUsualVariants, toPlanKey } from '../../insurance/rules/checks/variants.ts';
+import { identifyPlan } from '../../packages/planbase-client/organization.ts';
 import { toPlanPath } from '../../src/client/writes/send.ts';
 import { sayDetail } from '../../src/commands/details.ts';
 import { count } from '../../src/lib/count.ts';
@@ -42,6 +43,7 @@ export class PlanChecks {
   /** The plan to which a variant was added last. The variants of all other waiting plans are compressed. */
   #latest: Waiting | undefined;
   #waitingBytes = 0;
+  /** By `identifyPlan`. */
   readonly #deleted = new Set<string>();
   readonly #refused = new Set<string>();
   /** The number of plans that were checked although some of their variants may have been missing. */
@@ -89,9 +91,13 @@ export class PlanChecks {
     }
   }
 
-  /** Notes that a plan will not be stored any longer. */
-  delete(objectId: string): void {
-    this.#deleted.add(objectId);
+  /**
+   * Notes that a plan will not be stored any longer.
+   *
+   * @param org its organization. Without it, no plan with this ID is checked
+   */
+  delete(objectId: string, org?: string): void {
+    this.#deleted.add(identifyPlan({ _org: org, objectId }));
     this.#doubts?.delete(objectId);
   }
 
@@ -124,11 +130,13 @@ export class PlanChecks {
     let { lookups } = this.#limits;
     for (const [key, waiting] of this.#waiting) {
       const added = this.#take(key, waiting);
-      const variants = added.filter(({ objectId: id }) => !this.#refused.has(id) && !this.#deleted.has(id));
+      const variants = added.filter(
+        ({ objectId: id, _org }) => !this.#refused.has(id) && !this.#isDeleted(id, _org),
+      );
       const [first] = variants;
       if (first === undefined) continue;
       const ids = listSiblingIds(first, listUsualVariants(first)).filter(
-        (id) => !this.#deleted.has(id) && !variants.some(({ objectId }) => objectId === id),
+        (id) => !this.#isDeleted(id, first._org) && !variants.some(({ objectId }) => objectId === id),
       );
       if (store !== undefined && ids.length > 0) {
         const stored =
@@ -144,6 +152,10 @@ export class PlanChecks {
       sayDetail(
         `Checked ${count(this.#uncompared, 'plan')} without some variants. To compare them, put all variants of a plan next to each other in one file.`,
       );
+  }
+
+  #isDeleted(objectId: string, org: string): boolean {
+    return [org, undefined].some((_org) => this.#deleted.has(identifyPlan({ _org, objectId })));
   }
 
   #check(variants: readonly Plan[]): void {
