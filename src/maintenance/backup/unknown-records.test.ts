@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import fixture from '../../../test/fixtures/plan.json' with { type: 'json' };
 import { makeFolder } from '../../../test/support/at-end.ts';
+import { qualify } from '../../keys.ts';
 import { writeManifest, writeRecords } from './folder.ts';
 import { findUnknown } from './unknown-records.ts';
 
@@ -51,6 +52,7 @@ test.each([
   ['the property ticket of revision 7 of the plan p', change({ statedByClient: { ticket: 't' } })],
   ['the operation split in revision 7', change({ operation: 'split' })],
   ['an extra field of a dead letter', { kind: 'letter', fields: [...fields, 'more'] }],
+  ['/rank in revision 7 of the plan p', { ...plan({ rank: 4 }), plan: qualify('p', 'a.example') }],
   ['/stars in revision 7 of the plan p', plan({ stars: 4 })],
   ['/premiums/0/perPet in revision 7', plan({ premiums: [{ ratingArea: 1, perPet: 9 }] })],
   ['/planCostShares in revision 7', plan({ planCostShares: { tiers: [] } })],
