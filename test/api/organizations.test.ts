@@ -70,9 +70,10 @@ describe("another organization's objectIds", () => {
 });
 
 test.each([
-  ['PUT', 'invalid-body'],
-  ['PATCH', 'invalid-result'],
-])('%s moves no plan to another organization, even for an administrator', async (method, code) => {
+  // A whole plan with another `_org` is another plan, which does not exist.
+  ['PUT', { status: 404 }],
+  ['PATCH', { status: 422, errors: [{ pointer: '/_org', detail: 'cannot be changed' }] }],
+])('%s moves no plan to another organization, even for an administrator', async (method, refusal) => {
   const plan = planNumber(unique());
   expect((await call('POST', '/v1/plans', { body: plan })).status).toBe(201);
   const body = JSON.stringify(plan).replaceAll('example.com', 'other.example');
@@ -81,8 +82,5 @@ test.each([
     return (await call(method, `/v1/plans/${plan.objectId}`, { body, headers })).json();
   };
   expect(await move('plans:write')).toMatchObject({ status: 403, type: 'urn:planbase:problem:foreign-org' });
-  expect(await move('plans:write plans:admin')).toMatchObject({
-    type: `urn:planbase:problem:${code}`,
-    errors: [{ pointer: '/_org', detail: 'cannot be changed' }],
-  });
+  expect(await move('plans:write plans:admin')).toMatchObject(refusal);
 });

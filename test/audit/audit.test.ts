@@ -23,8 +23,7 @@ const { names, redis, roles } = planbase;
 
 /** Makes the expected finding for a document of a plan. */
 function finding(kind: Finding['kind'], plan: string, rest: Partial<Finding>): Finding {
-  const place = { plan, org: 'example.com', objectId: plan, routing: plan };
-  return { kind, ...place, expected: undefined, found: undefined, ...rest };
+  return { kind, plan, objectId: plan, routing: plan, expected: undefined, found: undefined, ...rest };
 }
 
 /** A searchable plan, and one of its services, which has both a parent and children. */
@@ -114,7 +113,7 @@ const corruptions: Readonly<Record<string, (written: Written) => Promise<readonl
     const id = `ghost-${unique()}`;
     const source = { ...service.source, objectId: id, planId: id, relation: 'plan' };
     await put({ id, routing: id, version: 17, source });
-    return [finding('surplus', id, { org: undefined, found: 17 })];
+    return [finding('surplus', id, { found: 17 })];
   },
 
   async 'remaining documents of a deleted plan'({ plan, id, service }) {
@@ -210,6 +209,21 @@ test('the repair of a plan removes a copy of its document from another shard', a
   expect(await planbase.readDocuments(id)).toEqual(listIds(plan));
 });
 
+test('names the ID and the organization of a plan with a shared ID, and repairs it without harming the other', async () => {
+  const { plan, id } = await write();
+  const org = 'twin.example';
+  const twin = JSON.parse(JSON.stringify(plan).replaceAll(plan._org, org));
+  const headers = { ...(await authorize({ org })), prefer: 'wait=30' };
+  expect((await planbase.request('POST', '/v1/plans', twin, headers)).status).toBe(201);
+  const costs = plan.planCostShares.objectId;
+  await removeDocument(names.plans, await readDocument(names.plans, qualify(costs, org), qualify(id, org)));
+  const { lines } = await planbase.run('audit', '--repair');
+  expect(lines[0]).toStartWith(`missing   plan "${id}" of "${org}"  object "${costs}"  expected`);
+  await requestRepairs(redis.store, [id]);
+  await planbase.untilAtRest();
+  expect((await planbase.audit()).findings).toEqual([]);
+});
+
 // It comes last, because its plan stays failed.
 test('audit --repair exits with 1 if the index rejects the repair', async () => {
   const { service } = await write();
@@ -225,18 +239,3 @@ test('audit --repair exits with 1 if the index rejects the repair', async () => 
 function sorted(findings: readonly Finding[]): readonly Finding[] {
   return findings.toSorted((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)));
 }
-
-test('names the ID and the organization of a plan with a shared ID, and repairs it without harming the other', async () => {
-  const { plan, id } = await write();
-  const org = 'twin.example';
-  const twin = JSON.parse(JSON.stringify(plan).replaceAll(plan._org, org));
-  const headers = { ...(await authorize({ org })), prefer: 'wait=30' };
-  expect((await planbase.request('POST', '/v1/plans', twin, headers)).status).toBe(201);
-  const costs = plan.planCostShares.objectId;
-  await removeDocument(names.plans, await readDocument(names.plans, qualify(costs, org), qualify(id, org)));
-  const { lines } = await planbase.run('audit', '--repair');
-  expect(lines[0]).toStartWith(`missing   plan "${id}" of "${org}"  object "${costs}"  expected`);
-  await requestRepairs(redis.store, [id]);
-  await planbase.untilAtRest();
-  expect((await planbase.audit()).findings).toEqual([]);
-});

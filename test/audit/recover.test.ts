@@ -212,7 +212,7 @@ test('--plan needs --org if two organizations have lost the ID, and then leaves 
     saying(1, 'example.com, twin.example. Name one with --org.'),
   );
   expect(await recover('--plan', 'b', '--org', twin._org, '--write')).toEqual(
-    saying(0, 'Nothing of b is lost.'),
+    saying(0, 'no lost write of b.'),
   );
   expect([await read('b', b._org), await read('b', twin._org)]).toEqual([b, twin]);
 });
@@ -224,5 +224,5 @@ test('writes back a lost plan whose key another organization has taken since', a
   await put(other);
   expect((await recover('--write')).code).toBe(0);
   expect([await read('lost', lost._org), await read('lost', other._org)]).toEqual([lost, other]);
-  expect(await recover()).toEqual(saying(0, 'No plans are lost.'));
+  expect(await recover()).toEqual(saying(0, 'no lost plans.'));
 });

@@ -227,7 +227,11 @@ test('objects with shared IDs get the keys that they had, although their plans c
     const living = await store.redis.zrange(of.key('plans'), '0', '-1');
     return {
       owners: await store.redis.hgetall(of.key('objects')),
-      objects: await Promise.all(living.map((key) => store.redis.hget(of.key(`plan:${key}`), 'objects'))),
+      objects: await Promise.all(
+        living.map(async (key) =>
+          (await store.redis.hget(of.key(`plan:${key}`), 'objects')).split('\n').sort(),
+        ),
+      ),
       qualified: await store.redis.zrange(of.key('qualified:objects'), '0', '-1'),
       leftover: await store.redis.exists(of.key('qualified:in-backup')),
     };

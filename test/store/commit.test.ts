@@ -17,6 +17,7 @@ test('a create updates all data of a plan atomically', async () => {
   const revision = await create('p', { objects: ['p', 'c1', 'c2'], body: '{"a":1}', caller: mine });
   expect(await readPlan(store, mine, 'p')).toEqual({
     plan: 'p',
+    key: 'p',
     body: '{"a":1}',
     revision,
     org: 'o',
