@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'bun:test';
-import { exportCatalog } from './catalog/catalog.fixture.ts';
+import sample from '../../test/fixtures/plan.json';
+import { convertCatalog, exportCatalog } from './catalog/catalog.fixture.ts';
+import { defaultHeader } from './catalog/review-types.ts';
 import { writeMarket } from './cms/market.fixture.ts';
 import { areSamePlans } from './decide.ts';
 import { cmsReason } from './revisions.ts';
@@ -96,6 +98,18 @@ describe.each(layouts)('a table with $layout', ({ header, toRow, write }) => {
     expect(readCopay(store)).toBe(25);
   });
 
+  test('keeps the copay if its cell cannot be read', async () => {
+    const { store } = await openStore('$300', 300);
+    expect((await store.import(toFiles('$300', { planCopay: 'varies' }))).kinds).toEqual(['kept']);
+    expect(readCopay(store)).toBe(300);
+  });
+
+  test('does not report a removed guess as a reverted edit', async () => {
+    const { store, revision } = await openStore('$300', 300);
+    store.edit('A', (plan) => Object.assign(plan, { custom: { owner: 'Kim' } }));
+    expect(await importFiles(store, toFiles('$300', { revision: `r${revision}` }))).toEqual(changed);
+  });
+
   test('removes a guess together with other changes', async () => {
     const { store } = await openStore('$300', 300);
     expect(await importFiles(store, toFiles('$400'))).toEqual(changed);
@@ -131,6 +145,27 @@ describe.each(layouts)('a table with $layout', ({ header, toRow, write }) => {
   });
 });
 
+test('a row keeps a copay that is its default, and a 0 that no import can have guessed', async () => {
+  const toPlan = (objectId, copay, benefits) => ({
+    ...sample,
+    objectId,
+    benefits,
+    planCostShares: { ...sample.planCostShares, copay },
+  });
+  const visit = { _org: sample._org, objectId: 'visit', objectType: 'benefit', name: 'Visit', covered: true };
+  const edit = async (stored, choices = {}) => {
+    const { plans } = await convertCatalog(`objectId,deductible\n${stored.objectId},750`, choices, [stored]);
+    return plans[0].planCostShares.copay;
+  };
+  const priced = toPlan('own', 25, [{ ...visit, copay: 25 }]);
+  const withDefault = { given: [{ header: defaultHeader, value: 'planCopay', meaning: '25' }] };
+  expect({
+    guessed: await edit(priced),
+    byDefault: await edit(priced, withDefault),
+    free: await edit(toPlan('own', 0, [visit])),
+  }).toEqual({ guessed: undefined, byDefault: 25, free: 0 });
+});
+
 describe('CMS files', () => {
   const id = '11111TX0010001-01';
   const toFiles = (rate) => writeMarket([{ number: 1, rate }]);
@@ -154,8 +189,12 @@ describe('CMS files', () => {
   test('remove a guess that followed an edit, and keep the edit', async () => {
     const store = await openStore();
     store.edit(id, raiseBoth(35), { actor: 'staff' });
-    store.edit(id, (plan) => Object.assign(plan.planCostShares, { deductible: 800 }), { reason: cmsReason });
-    const { kinds, said } = await store.import(toFiles(400));
+    // A later import has added a benefit, and left the guess at the edited price.
+    const files = writeMarket([{ number: 1, benefits: { 'Specialist Visit': '$20', 'Urgent Care': '$30' } }]);
+    const other = new MemoryStore();
+    await other.import(files);
+    store.edit(id, (plan) => plan.benefits.push(other.plans[id].benefits[1]), { reason: cmsReason });
+    const { kinds, said } = await store.import(files);
     expect(kinds).toEqual(['changed']);
     expect(said.filter((text) => text.includes('stays'))).toEqual([
       expect.stringMatching(/^Specialist Visit stays/),
@@ -171,6 +210,16 @@ describe('CMS files', () => {
     expect((await store.import(files, { scope: 'extract', replaces: false })).kinds).toEqual(['unchanged']);
     expect((await store.import(files, { scope: 'extract' })).kinds).toEqual(['changed']);
     expect(readCopay(store, id)).toBeUndefined();
+  });
+
+  test('of a whole market get past an unreadable cell, although they remove a guess', async () => {
+    const benefits = { 'Specialist Visit': '$20', Hospice: 'varies' };
+    const store = new MemoryStore();
+    await store.import(writeMarket([{ number: 1, benefits }]));
+    store.edit(id, setCopay(20), imported);
+    expect((await store.import(writeMarket([{ number: 1, rate: 401, benefits }]))).kinds).toEqual([
+      'changed',
+    ]);
   });
 
   test('keep a stated copay', async () => {
