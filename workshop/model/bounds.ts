@@ -11,6 +11,11 @@ export const minimal = {
   shards: 1,
   /** Objects that may move between the plans. */
   children: 1,
+  /**
+   * The two plans belong to two organizations, and have the same ID. The first child then stands for the bare key of
+   * that ID, and each plan's own root for its qualified key. A new plan's own document takes the bare key if it is free.
+   */
+  sharesId: false,
   commits: 2,
   consumers: 1,
   /** Plans in one batch of a consumer. */

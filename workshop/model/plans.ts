@@ -1,5 +1,5 @@
 import { at } from './at.ts';
-import type { Bounds } from './bounds.ts';
+import { type Bounds, objectCount } from './bounds.ts';
 import { lowestScore } from './numbers.ts';
 import type { Plan, Redis, State } from './state.ts';
 
@@ -23,12 +23,21 @@ export function requestRepair(plan: Plan, token: number): void {
   plan.token = token;
 }
 
+/** Returns the object that is a plan's own document. As in `keys.lua`, that never changes while the plan exists. */
+function chooseRoot({ plans }: Redis, plan: number, bounds: Bounds): number {
+  if (!bounds.sharesId || has(at(plans, plan).tree, plan)) return plan;
+  const bare = bounds.plans;
+  return plans.some((other, p) => p !== plan && has(other.tree, bare)) ? plan : bare;
+}
+
 /** Returns the possible trees of a commit: a deletion if the plan exists, or its root with any available children. */
 export function treesFor(redis: Redis, plan: number, bounds: Bounds): number[] {
   const present = at(redis.plans, plan);
   const trees = present.tree === 0 ? [] : [0];
-  for (let children = 0; children < 1 << bounds.children; children++) {
-    const tree = (1 << plan) | (children << bounds.plans);
+  const root = chooseRoot(redis, plan, bounds);
+  const firstChild = bounds.plans + (bounds.sharesId ? 1 : 0);
+  for (let children = 0; children < 1 << (objectCount(bounds) - firstChild); children++) {
+    const tree = (1 << root) | (children << firstChild);
     if (redis.plans.every((other, p) => p === plan || (other.tree & tree) === 0)) trees.push(tree);
   }
   return trees;

@@ -37,6 +37,18 @@ const table: Readonly<Record<string, readonly [about: string, bounds: Partial<Bo
     { plans: 2, shards: 2, commits: 3, consumers: 2, forgetsDeletes: true },
   ],
   'four commits': ['a child moves to another plan and back; one consumer', { plans: 2, commits: 4 }],
+  'shared ID on one shard': [
+    "a deleted plan's own document passes to another organization, and the plan comes back with another one",
+    { plans: 2, sharesId: true, commits: 4, consumers: 2, forgetsDeletes: true },
+  ],
+  'shared ID over two shards': [
+    'the same on two shards, where both plans can have a document with the bare key for a while',
+    { plans: 2, shards: 2, sharesId: true, commits: 4, consumers: 2, forgetsDeletes: true },
+  ],
+  'shared ID, swept and repaired': [
+    'the same on one shard with one consumer, while the sweeper forgets deleted plans, and a repair looks for strays',
+    { plans: 2, sharesId: true, commits: 5, sweepForgets: true, needlessRepairs: 1 },
+  ],
   'two children': [
     'one plan with two children',
     { ...hostile, children: 2, consumers: 2, forgetsDeletes: true },
