@@ -21,11 +21,15 @@ import { type ClientData, type Known, nextSteps, type Step } from './workload.ts
  *   no answer   the write may have happened. The client sends it again, to the other API process. This includes 408,
  *               429, and 503, after which the same write may succeed.
  *
+ * All organizations use the same IDs. So the keys of plans and services pass between them, as they delete and create.
+ *
  * Some writes lose their idempotency key on the way, because other programs send none.
  */
 
 interface ClientDeps {
   readonly number: number;
+  /** Its position among its organization's clients. Clients with the same position use the same IDs. */
+  readonly position: number;
   readonly seed: number;
   readonly organization: Organization;
   /** The API processes, as the client reaches them. */
@@ -71,7 +75,7 @@ export class Client {
     this.#deps = deps;
     this.#random = makeRandom(deps.seed * 1_000 + deps.number);
     this.#apiNumber = deps.number;
-    const name = `chaos-${deps.number}`;
+    const name = `chaos-${deps.position}`;
     let labels = 0;
     const fixedServices = new Map(
       deps.organization.sizes.map((size, i) => {
@@ -84,7 +88,7 @@ export class Client {
       plans: new Map([...fixedServices.keys()].map((id) => [id, undefined])),
       listFixedServices: (id) => fixedServices.get(id) ?? [],
       services: Array.from({ length: movableServices }, (_, i) => `${name}-service-${i}`),
-      nextLabel: () => `${name} ${++labels}`,
+      nextLabel: () => `chaos-${deps.number} ${++labels}`,
     };
   }
 

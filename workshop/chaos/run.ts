@@ -72,16 +72,17 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
   let number = 0;
   for (const organization of organizations) {
     const api = await toApi({ org: organization.org, subject: organization.org });
-    const newClient = () =>
+    const newClient = (position: number) =>
       new Client({
         number: number++,
+        position,
         seed,
         organization,
         apis: network.apiUrls.map((url) => ({ url, token: api.token })),
         onAcknowledged: () => acknowledgedMs.push(nowMs()),
         onUnanswered: (reason) => unanswered.set(reason, (unanswered.get(reason) ?? 0) + 1),
       });
-    const clients = Array.from({ length: organization.clients }, newClient);
+    const clients = Array.from({ length: organization.clients }, (_, position) => newClient(position));
     groups.push({ organization, api, clients, readReplica: keepReplica(api) });
   }
 

@@ -23,7 +23,7 @@ export interface Step {
   readonly isPut?: boolean;
 }
 
-/** The plans and services of one client; no other client writes them. */
+/** The plans and services of one client; no other client of its organization writes them. */
 export interface ClientData {
   readonly org: string;
   /** Undefined if a plan does not exist. */
