@@ -225,8 +225,8 @@ async function eraseSome(store: DamagedStore, forEach: ForEach) {
     const selections = org.random.oneIn(2)
       ? [['--org', org.name]]
       : [
-          ['--plan', `${org.name}-secret`],
-          ['--plan', id],
+          ['--plan', 'secret', '--org', org.name],
+          ['--plan', id, '--org', org.name],
         ];
     org.log.push(`erase ${selections.flat().join(' ')}`);
     await Promise.all(selections.map((selection) => store.mustRun(erase, ...selection, '--write')));
@@ -328,7 +328,7 @@ async function runRecover(store: DamagedStore, forEach: ForEach, lost: ReadonlyM
       'recover',
       ...said
         .split('\n')
-        .filter((line) => line.startsWith(org.name))
+        .filter((line) => line.includes(`  ${org.name}  `))
         .map((line) => `  > ${line}`),
     );
     const writes = await org.observe();

@@ -22,7 +22,7 @@ export function checkNamed(org: Org, { code, said }) {
   for (const { id, before, after, versionsSince } of org.lostWrites.splice(0)) {
     // If the store has had its values since, whoever replaced them saw them.
     const hasValues = (plan) => isSame(revert(after?.plan, before?.plan, plan), plan);
-    const isOpen = (line) => line.startsWith(`${id}  `) && !line.includes(': written as');
+    const isOpen = (line) => line.startsWith(`${id}  ${org.name}  `) && !line.includes(': written as');
     const isNamed =
       said.split('\n').some(isOpen) &&
       !said.includes('The history shows no lost plans') &&

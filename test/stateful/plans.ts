@@ -4,10 +4,11 @@ import type { Random } from './random.ts';
 
 /** CMS files never have these, so a plan shows whether it has an edit. */
 export const editedDeductibles = [700, 750];
-export const ownNames = ['a', 'b', 'c'];
+export const ownNames = ['own-a', 'own-b', 'own-c'];
 
+/** All organizations give these plans the same IDs. Those from CMS files have the organization in theirs. */
 export function makeOwnPlan(org: string, name: string, random: Random) {
-  const node = (ending, objectType) => ({ objectId: `${org}-${name}${ending}`, objectType, _org: org });
+  const node = (ending, objectType) => ({ objectId: `${name}${ending}`, objectType, _org: org });
   return {
     ...node('', 'plan'),
     planType: random.pick(['HMO', 'PPO']),

@@ -28,5 +28,6 @@ export function check({ seed, log }, property: keyof typeof properties, holds: b
   result.checks++;
   if (holds || result.failures.has(seed)) return;
   const repeat = `PLANBASE_TEST_SEEDS=1 ./dev test stateful --seed ${seed}`;
-  result.failures.set(seed, [...log, `FAILED ${detail}`, `To repeat it, run ${repeat}`].join('\n'));
+  const advice = `To repeat it, run ${repeat}. If it then passes, it needs the other seeds, which share its IDs.`;
+  result.failures.set(seed, [...log, `FAILED ${detail}`, advice].join('\n'));
 }

@@ -2,7 +2,8 @@
  * Compares undo, import, erase, recover and publish with a model, in random histories with damage.
  *
  * Each seed is an organization. Seeds share a store, because its events take seconds: between two events, every
- * organization takes some actions. A seed has the same actions and events when it runs alone.
+ * organization takes some actions. A seed has the same actions and events when it runs alone, but the organizations
+ * use the same IDs, so its keys depend on the others.
  */
 import { beforeAll, expect, test } from 'bun:test';
 import { Turns } from '../../src/limits/turns.ts';
