@@ -38,6 +38,8 @@ export interface Suite {
   readonly long?: boolean;
   /** Whether `--newer-engines` repeats it on each set of those. */
   readonly isRepeated?: boolean;
+  /** Whether `--ci` and `--all` repeat its default files with `--qualified-keys`. */
+  readonly isRepeatedWithQualifiedKeys?: boolean;
   /** Further programs that it needs. Missing ones are installed before any suite runs. */
   readonly programs?: readonly string[];
   /** Further tools that are not in package.json; installed before it runs, outside of its budget. */
@@ -88,8 +90,8 @@ export const suites: readonly Suite[] = [
   // It needs an index without other plans.
   onEngines('main-job', 60, { lock: 'engines', isRepeated: true }),
   onEngines('engine-faults', 540, { lock: 'engines', programs: ['chromium'], long: true }),
-  onEngines('search', 600),
-  onEngines('plan-search', 120),
+  onEngines('search', 600, { isRepeatedWithQualifiedKeys: true }),
+  onEngines('plan-search', 120, { isRepeatedWithQualifiedKeys: true }),
   onEngines('crash-points', 400, { long: true }),
   onEngines('self-repair', 90),
   onEngines('rebuild', 210),
@@ -101,7 +103,11 @@ export const suites: readonly Suite[] = [
   onEngines('durability', 180),
   onEngines('upgrade', 400, { programs: ['git'] }),
   onEngines('projections', 60, { lock: 'store' }),
-  onEngines('api', 480, { lock: 'store', programs: ['nginx', 'curl', 'jq'] }),
+  onEngines('api', 480, {
+    lock: 'store',
+    isRepeatedWithQualifiedKeys: true,
+    programs: ['nginx', 'curl', 'jq'],
+  }),
   onEngines('observability', 60, { lock: 'store', programs: ['curl'] }),
   // Its API processes use their own Redis servers and the instance's issuer.
   onEngines('cache', 60, { hasOwnRedisOnly: true }),

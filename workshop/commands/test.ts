@@ -10,6 +10,7 @@ import { suites } from '../suites.ts';
 import { type EngineSet, engineSets } from '../tools/newer-engines.ts';
 
 const repeatedNames = suites.filter(({ isRepeated }) => isRepeated).map(({ name }) => name);
+const qualifiedNames = suites.filter((suite) => suite.isRepeatedWithQualifiedKeys).map(({ name }) => name);
 
 export const test = defineCommand(
   'test',
@@ -50,6 +51,9 @@ export const test = defineCommand(
       'newer-engines': {
         text: `Also run the chosen ${repeatedNames.join(', ')} tests on each of those sets.`,
       },
+      'qualified-keys': {
+        text: `Store every plan as if another organization had its IDs. --ci and --all repeat the default tests of ${qualifiedNames.join(', ')} in this way.`,
+      },
       elasticsearch: { value: 'URL', text: 'Use this Elasticsearch, which must have no indices.' },
     },
     exitCodes: '1 if anything failed.',
@@ -70,6 +74,7 @@ export const test = defineCommand(
       options: {
         scope: values.all ? 'all' : values.ci ? 'ci' : undefined,
         hasNewerEngines: values['newer-engines'] || undefined,
+        hasQualifiedKeys: values['qualified-keys'] || undefined,
         without: values.without,
         seed: values.seed === undefined ? undefined : toSeed(values.seed),
         name: values.name,

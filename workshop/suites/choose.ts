@@ -13,6 +13,8 @@ export interface Chosen {
   readonly isExtra: boolean;
   /** Name of the newer engines that it runs on; undefined for Debian's. */
   readonly engines?: string;
+  /** Whether the store qualifies every key, as if another organization had all IDs. */
+  readonly hasQualifiedKeys?: boolean;
 }
 
 /**
@@ -83,13 +85,19 @@ export function leaveOut(chosen: readonly Chosen[], name: string | undefined): C
   return chosen.filter(({ suite }) => suite.name !== name);
 }
 
-/** Tells the runs of a suite apart, as in `docs (long)` or `store on valkey-9`. */
-export function toTitle({ suite, isExtra, engines }: Chosen): string {
-  const name = isExtra && !suite.long ? `${suite.name} (long)` : suite.name;
-  return engines === undefined ? name : `${name} on ${engines}`;
+/** Tells the runs of a suite apart, as in `docs (long)`, `store on valkey-9`, or `api with qualified keys`. */
+export function toTitle({ suite, isExtra, engines, hasQualifiedKeys }: Chosen): string {
+  return [
+    isExtra && !suite.long ? `${suite.name} (long)` : suite.name,
+    ...(engines === undefined ? [] : [`on ${engines}`]),
+    ...(hasQualifiedKeys ? ['with qualified keys'] : []),
+  ].join(' ');
 }
 
 const isLong = (file: string): boolean => file.endsWith('.long.test.ts');
+
+/** Whether a file's name lets it take part in the default run. */
+export const isDefaultFile = (file: string): boolean => !isForCi(file) && !isLong(file);
 
 /** Whether the suite or one of its files is long. */
 export function hasLong({ suite, files }: Chosen): boolean {

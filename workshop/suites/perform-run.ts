@@ -98,11 +98,20 @@ function choose({ operands, options: { scope, without } }: Selection, { root }: 
 }
 
 function toStages(chosen: readonly Chosen[], { selection, seed }: RunRecord, env: Environment): Stage[] {
-  const { scope, hasNewerEngines, engines, elasticsearch, name } = selection.options;
+  const { scope, hasNewerEngines, hasQualifiedKeys, engines, elasticsearch, name } = selection.options;
   const isAll = scope === 'all';
   const otherSets = isAll || hasNewerEngines ? engineSets.filter((set) => set !== engines) : [];
-  const choices = { seed, isAll, engines, elasticsearch, name, env: { ...env, ...selection.variables } };
-  return planStages(chosen, otherSets, choices, {
+  const repetitions = { engineSets: otherSets, withQualifiedKeys: scope !== undefined };
+  const choices = {
+    seed,
+    isAll,
+    engines,
+    hasQualifiedKeys,
+    elasticsearch,
+    name,
+    env: { ...env, ...selection.variables },
+  };
+  return planStages(chosen, repetitions, choices, {
     ...toDayVariables(),
     ...usualPlace,
     // Tests compare the output of commands, which must have no colors.

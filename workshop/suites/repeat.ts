@@ -7,6 +7,7 @@ export interface Choices {
   readonly seed: number;
   readonly isAll: boolean;
   readonly engines?: EngineSet | undefined;
+  readonly hasQualifiedKeys?: boolean | undefined;
   readonly elasticsearch?: string | undefined;
   /** Only tests whose names contain this. */
   readonly name?: string | undefined;
@@ -27,7 +28,7 @@ const quote = (word: string) => (/^[\w+,./:-]+$/.test(word) ? word : `'${word.re
  * failed, because that test may continue the one before it.
  */
 export function toRepeatCommand(operand: string, choices: Choices): string {
-  const { seed, isAll, engines, elasticsearch, name, env } = choices;
+  const { seed, isAll, engines, hasQualifiedKeys, elasticsearch, name, env } = choices;
   const variables = Object.entries(pickChoosingVariables(env)).map(
     ([variable, value = '']) => `${variable}=${quote(value)}`,
   );
@@ -36,6 +37,7 @@ export function toRepeatCommand(operand: string, choices: Choices): string {
     ...(isAll ? ['--all'] : []),
     ...(isAll || seed !== usualSeed ? ['--seed', String(seed)] : []),
     ...(engines === undefined ? [] : ['--engines', engines]),
+    ...(hasQualifiedKeys ? ['--qualified-keys'] : []),
     ...(elasticsearch === undefined ? [] : ['--elasticsearch', hideCredentials(elasticsearch)]),
     ...(name === undefined ? [] : ['--name', name]),
   ];

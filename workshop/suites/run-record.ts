@@ -18,6 +18,7 @@ export interface Selection {
   readonly options: {
     readonly scope?: 'ci' | 'all' | undefined;
     readonly hasNewerEngines?: true | undefined;
+    readonly hasQualifiedKeys?: true | undefined;
     readonly without?: string | undefined;
     readonly seed?: number | undefined;
     readonly name?: string | undefined;
