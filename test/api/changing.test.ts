@@ -3,6 +3,7 @@ import change from '../fixtures/plan-patch.json' with { type: 'json' };
 import { alias } from '../support/names.ts';
 import { api, call, indexingState, readDocuments, token, untilSearchable } from '../support/planbase.ts';
 import { listIds, type Plan, planNumber, unique } from '../support/plans.ts';
+import { toUsualKey } from '../support/usual-key.ts';
 
 interface Stored {
   readonly plan: Plan;
@@ -89,7 +90,8 @@ describe('a replacement', () => {
     const removed = listIds(before.plan).filter((id) => !listIds(after as Plan).includes(id));
     expect(removed).toHaveLength(3);
     for (const id of removed) expect((await call('GET', `/v1/objects/${id}`)).status).toBe(404);
-    expect(await readDocuments(before.plan.objectId, alias)).toEqual(listIds(after as Plan));
+    const keys = listIds(after as Plan).map((id) => toUsualKey(id, after._org));
+    expect(await readDocuments(before.plan.objectId, alias)).toEqual(keys);
   });
 
   test('with an equal plan keeps the entity tag', async () => {

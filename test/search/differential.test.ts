@@ -1,9 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
 import { compileSearch } from '../../src/handlers/search/request.ts';
+import { toId } from '../../src/keys.ts';
 import { makeRandom, type Random } from '../../workshop/chaos/random.ts';
 import { readDefinition, send } from '../support/indices.ts';
 import { alias } from '../support/names.ts';
+import { elasticsearch } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';
 import { randomAggregations, randomQuery, randomSort, type SearchRequest } from './generated-requests.ts';
 import { words } from './plans.ts';
@@ -20,13 +22,28 @@ beforeAll(async () => {
   const [live = ''] = Object.keys((await send('GET', `/_alias/${alias}`)) as object);
   const { mappings, settings } = await readDefinition(live);
   await send('PUT', `/${copy}`, { mappings, settings: { ...settings, index: { hidden: true } } });
-  const source = { index: alias, query: { term: { _org: world.orgs.ours } } };
-  await send('POST', '/_reindex?refresh', { source, dest: { index: copy } });
+  await copyDocuments(world.orgs.ours);
 });
 afterAll(async () => {
   await world?.clear();
   await send('DELETE', `/${copy}`);
 });
+
+/** Copies an organization's documents. Alone in a store, it would have no qualified keys, so they become IDs. */
+async function copyDocuments(org: string): Promise<void> {
+  const { hits } = await send('POST', `/${alias}/_search`, { size: 10_000, query: { term: { _org: org } } });
+  const lines = hits.hits.flatMap(({ _source }) => {
+    const { objectId, planId, relation } = _source;
+    const withId = relation.parent ? { ...relation, parent: toId(relation.parent) } : relation;
+    return [{ index: { _id: objectId, routing: planId } }, { ..._source, relation: withId }];
+  });
+  const response = await fetch(`${elasticsearch}/${copy}/_bulk?refresh`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/x-ndjson' },
+    body: lines.map((line) => `${JSON.stringify(line)}\n`).join(''),
+  });
+  expect(await response.json()).toMatchObject({ errors: false });
+}
 
 /** Relations by their other names in the contract, which Elasticsearch does not know. */
 const relations: Readonly<Record<string, string>> = {

@@ -215,7 +215,7 @@ test('the reasons for an empty list are found without sending the IDs of other y
   expect(proxy.searches.join()).not.toContain(plans[0].objectId);
 });
 
-test('prices plans of all years and of none, and for admins those of all organizations', async () => {
+test('prices plans of all years and of none, and for admins those of one organization', async () => {
   const county = '01003';
   const org = `${crypto.randomUUID()}.example`;
   const toPlan = (price: number, more = {}) => ({
@@ -235,7 +235,7 @@ test('prices plans of all years and of none, and for admins those of all organiz
   };
   expect(await find('')).toEqual([1, 3, 4]);
   expect(await find('&planYear=2026&planYear=2027')).toEqual([1, 3]);
-  expect(await find('', admin)).toEqual([1, 2, 3, 4]);
+  expect(await find('', admin)).toEqual([1, 3, 4]);
   expect(await find(`&org=${org}`, admin)).toEqual([2]);
 });
 

@@ -4,6 +4,7 @@ import { importAll, planLine, readLines } from '../../support/imports.ts';
 import { startIssuer } from '../../support/issuer.ts';
 import { startRedis } from '../../support/redis.ts';
 import { startApi } from '../../support/role.ts';
+import { toUsualKey } from '../../support/usual-key.ts';
 
 const [redis, issuer] = await Promise.all([startRedis(), startIssuer()]);
 const api = await startApi({ REDIS_URL: redis.url, AUTH_ISSUER: issuer.url });
@@ -96,7 +97,8 @@ test.each([
 
 test('a revision that only repeats a plan for the index has the operation "repair"', async () => {
   const [{ objectId: plan = '', etag = '' } = {}] = await send([planLine('repaired')], 'keep');
-  expect(await touch(redis.store, { plan, revision: etag.slice(1, -1) }, 0)).toBe(true);
+  const key = toUsualKey(plan, 'example.com');
+  expect(await touch(redis.store, { plan: key, revision: etag.slice(1, -1) }, 0)).toBe(true);
   const { revision } = JSON.parse((await exportAll()).at(-1) ?? '');
   const headers = { authorization: `Bearer ${bearer}` };
   const response = await fetch(`${api.url}/v1/plans/${plan}/revisions/${revision}`, { headers });
