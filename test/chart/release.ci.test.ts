@@ -9,10 +9,14 @@ import { clientSecret } from '../../local/secrets.ts';
 import { copyTree } from '../evolution/tree.ts';
 import { startCms } from '../published/cms-site.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
+import { readBlock, readSection } from '../support/manual.ts';
+import { newPlan } from '../support/own-planbase.ts';
 import { patience } from '../support/patience.ts';
 import { call, elasticsearch, instance, until } from '../support/planbase.ts';
 import { freePort } from '../support/redis.ts';
 import { openStack } from '../support/stack.ts';
+import { isInClone, unpackService } from '../upgrade/unpack-service.ts';
+import { deleteStore, lastOfFormat3 } from '../upgrade/way-back.ts';
 import { startControlPlane } from './control-plane.ts';
 import { startNode } from './node.ts';
 import { chart, example, root } from './tools.ts';
@@ -57,7 +61,12 @@ const secrets = {
 };
 for (const [name, stringData] of Object.entries(secrets))
   await cluster.call('POST', '/api/v1/namespaces/plans/secrets', { metadata: { name }, stringData });
-const node = startNode(cluster, 'plans', { 'planbase:first': root, 'planbase:next': next.folder });
+const released = makeFolder();
+const node = startNode(cluster, 'plans', {
+  'planbase:first': root,
+  'planbase:next': next.folder,
+  'planbase:released': released,
+});
 
 const values = {
   image: { repository: 'planbase', tag: 'first' },
@@ -77,17 +86,18 @@ const values = {
 const release = ['planbase', chart, '--values', example('operators'), '--wait'];
 
 async function helm(args: readonly string[], given?: object) {
-  expect(await cluster.helm([...args, '--namespace', 'plans', '--timeout', '2m'], given)).toMatchObject({
-    code: 0,
-  });
+  const ran = await cluster.helm([...args, '--namespace', 'plans', '--timeout', '2m'], given);
+  expect(ran).toMatchObject({ code: 0 });
+  return ran;
 }
 
-/** As `kubectl create job --from=cronjob/…`. */
-async function runCronJob(component: string) {
+/** As `kubectl create job --from=cronjob/…`, with other arguments if they are given. */
+async function runCronJob(component: string, args?: readonly string[]) {
   const base = '/apis/batch/v1/namespaces/plans';
   const { spec } = await cluster.call('GET', `${base}/cronjobs/planbase-${component}`);
+  if (args !== undefined) spec.jobTemplate.spec.template.spec.containers[0].args = args;
   const before = node.list(component).length;
-  await cluster.call('POST', `${base}/jobs`, { ...spec.jobTemplate, metadata: { name: component } });
+  await cluster.call('POST', `${base}/jobs`, { ...spec.jobTemplate, metadata: { generateName: component } });
   await until(`${component} starts`, 60_000, async () => node.list(component).length > before);
   expect(await node.list(component)[before].child.exited).toBe(0);
 }
@@ -146,3 +156,62 @@ test('a rollback rebuilds the index for the old version', async () => {
   expect(node.list('verify').at(-1).image).toBe('planbase:first');
   expect(await quote()).toMatchObject({ items: [{ premium: 400 }] });
 });
+
+const roles = ['api', 'relay', 'search-consumer', 'history-consumer'];
+const withImage = (tag: string) => ({ ...values, image: { ...values.image, tag } });
+
+/** Upgrades to an image with the manual's options for that, and waits until the pods are gone. */
+async function scaleToZero(tag: string, ...more: string[]) {
+  const options = readSection('upgrade', 'From 1.7.2 with the chart').match(/(?<=`)--set [^`]+/g);
+  await helm(['upgrade', '--install', ...release, ...options.join(' ').split(' '), ...more], withImage(tag));
+  await Promise.all(roles.flatMap(node.list).map(({ child }) => child.exited));
+}
+
+/** Starts the pod that the manual's filter makes of the API's deployment, and returns its output. */
+async function runDoctor(image: string): Promise<string> {
+  const [, filter] = /'(\{apiVersion.*?)' \|$/ms.exec(
+    readBlock('upgrade', 'From 1.7.2 with the chart', 'doctor'),
+  );
+  const deployment = await cluster.call('GET', '/apis/apps/v1/namespaces/plans/deployments/planbase-api');
+  const jq = Bun.spawnSync(['jq', '--arg', 'image', image, filter], {
+    stdin: Buffer.from(JSON.stringify(deployment)),
+  });
+  const pod = JSON.parse(jq.stdout.toString());
+  // The stand-in for the node finds a pod by this label.
+  pod.metadata.labels = { 'app.kubernetes.io/component': 'doctor' };
+  await cluster.call('POST', '/api/v1/namespaces/plans/pods', pod);
+  await until('doctor starts', 60_000, async () => node.list('doctor').length > 0);
+  return node.list('doctor')[0].output;
+}
+
+test.skipIf(!isInClone(lastOfFormat3))(
+  '1.7.2 is upgraded by the manual, and comes back from its backup',
+  async () => {
+    const redisUrl = `redis://default:${password}@${new URL(stack.redis.url).host}`;
+    const readFormat = () => stack.redis.store.redis.hget(stack.names.state, 'format');
+    const send = async (method: string, path: string, options = {}) =>
+      (await call(method, path, { ...options, base: await node.resolve('http://planbase-api') })).status;
+    const [kept, lost] = [newPlan(), newPlan()];
+    const readBoth = () =>
+      Promise.all([kept, lost].map(({ objectId }) => send('GET', `/v1/plans/${objectId}`)));
+    await unpackService(lastOfFormat3, released);
+    await scaleToZero('released', '--no-hooks');
+    await deleteStore(stack, redisUrl);
+    await helm(['upgrade', ...release], withImage('released'));
+    expect(await send('POST', '/v1/plans', { body: kept })).toBe(201);
+
+    expect(await runDoctor('planbase:first')).toContain('The store has format 3.');
+    await scaleToZero('released');
+    const { output } = await helm(['upgrade', ...release], withImage('first'));
+    const [, revision] = /^REVISION: (\d+)/m.exec(output);
+    expect(await send('POST', '/v1/plans', { body: lost })).toBe(201);
+    expect([await readFormat(), await readBoth()]).toEqual(['4', [200, 200]]);
+
+    await scaleToZero('released');
+    await deleteStore(stack, redisUrl);
+    await runCronJob('backup', ['restore', `/backup/before-revision-${revision}`]);
+    await helm(['upgrade', ...release], withImage('released'));
+    expect([await readFormat(), await readBoth()]).toEqual(['3', [200, 404]]);
+    await helm(['test', 'planbase']);
+  },
+);

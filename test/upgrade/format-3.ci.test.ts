@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readFormat } from '../../src/store/upgrade.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
-import { deleteIndices, send } from '../support/indices.ts';
+import { send } from '../support/indices.ts';
 import { newPlan } from '../support/own-planbase.ts';
 import { untilAtRest } from '../support/pipeline.ts';
 import { until } from '../support/planbase.ts';
@@ -12,9 +12,8 @@ import { launchRole, type OwnRole } from '../support/role.ts';
 import { openStack } from '../support/stack.ts';
 import { request } from './checks.ts';
 import { isInClone, unpackService } from './unpack-service.ts';
+import { deleteStore, lastOfFormat3 } from './way-back.ts';
 
-/** The last release that uses format 3. Delete this file when the manual no longer has the way back to it. */
-const commit = 'b4a85077';
 const roles = ['api', 'relay', 'search-consumer', 'history-consumer'] as const;
 const waitMs = 120_000;
 
@@ -75,11 +74,11 @@ const [first, second] = [newPlan(), newPlan()];
 const twin = JSON.parse(JSON.stringify(first).replaceAll(first._org, 'b.example'));
 const backedUp = [first, second].map(toName).sort();
 
-describe.skipIf(!isInClone(commit))('on a store of 1.7.2', () => {
+describe.skipIf(!isInClone(lastOfFormat3))('on a store of 1.7.2', () => {
   let old: OwnRole[];
 
   beforeAll(async () => {
-    await unpackService(commit, released);
+    await unpackService(lastOfFormat3, released);
     old = launchAll(released);
     await untilAll(old);
     expect(await create(old[0], first)).toBe(201);
@@ -136,8 +135,7 @@ describe.skipIf(!isInClone(commit))('on a store of 1.7.2', () => {
     '1.7.2 runs again after it has restored the backup %s',
     async (name) => {
       await stop(launched);
-      await store.redis.unlink(await store.redis.keys(names.key('*')));
-      await deleteIndices(`${names.plans}-*`, `${names.history}*`);
+      await deleteStore(stack);
       await expectSuccess(['restore', join(backups, name)], released);
 
       const again = launchAll(released);
