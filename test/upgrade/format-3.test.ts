@@ -19,10 +19,19 @@ const { names, settings } = recorded;
 const { store } = recorded.redis;
 const { redis } = store;
 
+/** The order in which Redis' own `DUMP` lists a hash's fields can change with a read. */
+const readers = {
+  string: (key: string) => redis.get(key),
+  hash: (key: string) => redis.hgetall(key),
+  set: async (key: string) => new Set(await redis.smembers(key)),
+  zset: (key: string) => redis.zrange(key, 0, -1, 'WITHSCORES'),
+  stream: (key: string) => redis.xrange(key, '-', '+'),
+};
+
 /** Returns the value of every key, except the lease of a backup. */
 async function dump() {
   const keys = (await redis.keys('*')).filter((key) => key !== names.key('lease:backup')).sort();
-  return Promise.all(keys.map(async (key) => [key, (await redis.dumpBuffer(key)).toString('base64')]));
+  return Promise.all(keys.map(async (key) => [key, await readers[await redis.type(key)](key)]));
 }
 const original = await dump();
 
