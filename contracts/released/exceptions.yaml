@@ -107,6 +107,9 @@
     - REQUIRE_ORG_PREFIX
 
 - step: In a regenerated client, convert a plan before you write it back.
+  contract:
+    # A line is now a PlanInput, which accepts every Plan.
+    - POST /v1/imports request-body-any-of-removed
   declarations:
     - '^api_plans\.go: func \(r Api(Create|Replace)PlanRequest\) Plan\('
     - '/PlansApi\.java: .* (create|replace)Plan\(.*Plan plan\)'

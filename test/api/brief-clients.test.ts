@@ -11,7 +11,8 @@ import { unique } from '../support/plans.ts';
 const folder = makeFolder();
 const org = `${unique()}.example`;
 const bearer = await token({ org });
-const { plans, transact } = connect({ url: api, auth: bearer });
+const client = connect({ url: api, auth: bearer });
+const { plans } = client;
 const creationDate = '2020-02-02';
 
 const used = [];
@@ -86,6 +87,6 @@ test('the typed client returns the whole plan for a brief one', async () => {
   expect(stored).toEqual(await plans.get(id));
   const updated = await plans.update(id, () => ({ ...same, benefits: [benefit('b'), benefit('a')] }));
   expect(toIds(updated.plan.benefits)).toEqual([`${id}:b`, `${id}-mine`]);
-  await transact([{ action: 'put', objectId: id, revision: updated.revision, plan: same }]);
+  await client.transact([{ action: 'put', objectId: id, revision: updated.revision, plan: same }]);
   expect((await plans.get(id)).plan).toEqual(stored.plan);
 });

@@ -1,7 +1,6 @@
 /** Changes of the contract as CONTRIBUTING.md describes them. Each adds its second text after the first. */
 const copayMax = [
-  `        copay: { $ref: '#/components/schemas/Amount' }
-        _org: { $ref: '#/components/schemas/Org' }
+  `        objectType: { type: string, const: membercostshare, x-index: { type: keyword } }
 `,
   `        copayMax: { type: number, format: double, minimum: 0, x-index: { type: double } }
 `,
