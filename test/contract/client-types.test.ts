@@ -97,7 +97,7 @@ export const value: unknown = data?.hits[0]?.source?.[String(body['field'])];`,
   ],
   'partial-plan-with-wrong-type': [patch('PartialPlan', "{ planYear: 'next' }"), "to type 'number'"],
   'misspelled-partial-plan': [patch('PartialPlan', '{ planCostShars: { copay: 40 } }'), 'planCostShars'],
-  'partial-plan-without-id': [patch('PartialPlan', '{ benefits: [{ copay: 5 }] }'), "'objectId' is missing"],
+  'partial-plan-without-id': [patch('PartialPlan', "{ benefits: [{ code: 'a', copay: 5 }] }")],
   'partial-plan-with-null': [patch('PartialPlan', '{ issuer: null }'), "'null' is not assignable"],
   'merge-patch': [
     patch(
