@@ -141,7 +141,7 @@ test('doctor, the pipeline, and the metric report a loss until it is recovered',
   expect((await run('doctor')).said).not.toContain('has lost');
 });
 
-test('recover stores what was there, even a text that contradicts its price', async () => {
+test('recover brings everything back, even a text that contradicts its price', async () => {
   const plan = newPlan({ benefits: [{ name: 'Visit', covered: true, copay: 45, text: '$20' }] });
   // Only an undo can store such a text.
   await lose(() => write([put(plan)], 'undo-00000000.x'));
