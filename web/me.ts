@@ -22,3 +22,10 @@ export function toOwner(me: Me, org = me.org): string {
     `Your account is not linked to an organization, so new plans would have no owner. ${advice}`.trim(),
   );
 }
+
+/** Returns the organization that an address means: the owner of the plans that it opens, or else the chosen one. */
+export function chooseOrg(me: Me | undefined, query: URLSearchParams): string | undefined {
+  // The owner also counts for other accounts, so that a link to a foreign plan fails rather than open one of their own.
+  const owner = query.has('plan') ? query.get('owner') : null;
+  return owner || (me?.hasAllOrgs && query.get('org')) || undefined;
+}

@@ -44,7 +44,7 @@ export async function findUnprecedentedMistakes(
   let mistakes = await findNewMistakes(context.store, caller, plan);
   if (mistakes.length === 0 || budget.left === 0) return mistakes;
   const scope = await openHistory(context, caller, undefined, signal);
-  const filter = { ...scope, plans: [plan.objectId], before: undefined };
+  const filter = { ...scope, ids: [plan.objectId], before: undefined };
   const bounds = { limit: budget.left, timeoutMs: context.searchTimeoutMs, signal };
   for (const { revision } of (await findRevisions(context.search, filter, bounds)).items) {
     signal.throwIfAborted();

@@ -39,7 +39,7 @@ const handlers = {
     return { status: 204, headers: { 'change-token': '2' } };
   },
   async getIndexing() {
-    return problem('object-owned' as 'not-found', { detail: 'Not declared here.' });
+    return problem('precondition-failed' as 'not-found', { detail: 'Not declared here.' });
   },
   async getLiveness() {
     return { status: 200, body: { status: 'ok' } };
@@ -558,7 +558,7 @@ describe('response validation', () => {
     const before = server.contractViolations();
     expect((await send('GET', '/v1/plans/wrong')).status).toBe(500);
     expect((await send('GET', '/v1/plans/x/indexing')).status).toBe(500);
-    expect(String(lines.error[1]?.err)).toContain('getIndexing: status 409 is not declared');
+    expect(String(lines.error[1]?.err)).toContain('getIndexing: status 412 is not declared');
     expect(server.contractViolations() - before).toBe(2);
   });
 

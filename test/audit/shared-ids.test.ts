@@ -53,7 +53,7 @@ test('the history finds a revision by its ID, and knows that the ID is shared', 
   await refreshHistory(search);
   const bounds = { limit: 10, timeoutMs: 60_000, signal: new AbortController().signal };
   expect(await findFormerHolders(search, { ids: ['gold'], org: undefined, from: '0' }, bounds)).toEqual({
-    orgs: [first._org, twin._org],
+    orgs: [twin._org, first._org],
     isShared: true,
   });
 });

@@ -128,7 +128,9 @@ test('keeps what somebody else has changed, even while it runs', async () => {
   for (const plan of plans) plan.planType = 'new';
   await save();
   const { code, output } = await sync(file);
-  const kept = plans.slice(0, 2).map(({ objectId }) => `${objectId}: kept, because ann changed it last`);
+  const kept = plans
+    .slice(0, 2)
+    .map(({ objectId, _org }) => `${objectId}: kept, because ann changed it last (${_org})`);
   expect([code, ...output.trim().split('\n').sort()]).toEqual([1, ...kept]);
   expect((await listStored()).map(({ planType }) => planType)).toEqual(['corrected', 'corrected', 'new']);
 

@@ -106,7 +106,7 @@ export const value: unknown = data?.hits[0]?.source?.[String(body['field'])];`,
     ),
   ],
   'merge-patch-of-required': [
-    patch('PlanMergePatch', '{ planCostShares: { copay: null } }'),
+    patch('PlanMergePatch', '{ planCostShares: { deductible: null } }'),
     "'null' is not assignable",
   ],
   'merge-patch-of-list-item': [patch('PlanMergePatch', "{ benefits: [{ objectId: 'a' }] }"), 'covered'],

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { storeFormat } from '../../src/format.ts';
 import { qualify } from '../../src/keys.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
@@ -47,7 +48,7 @@ test('a delete is reported as pending, but only to its organization', async () =
 
 test('revisions increase even if the clock is behind', async () => {
   const future = String((Date.now() + 60_000) * 1_000);
-  await store.redis.hset('{planbase}:state', { number: future, born: future });
+  await store.redis.hset('{planbase}:state', { number: future, born: future, format: storeFormat });
   expect(Number(await create('p'))).toBe(Number(future) + 1);
 });
 

@@ -19,12 +19,12 @@ test('a store keeps its first id', async () => {
 test('recognizes its store only in the format that needs no conversion', async () => {
   await identifyStore(store, 'one');
   const accepted = [];
-  for (const format of ['0', '1', '2', '3', '4']) {
+  for (const format of ['0', '1', '2', '3', '4', '5']) {
     await store.redis.hset(store.names.state, { format });
     if (await hasIdentity(store, 'one')) accepted.push(format);
   }
-  expect(accepted).toEqual(['3']);
-  await store.redis.hset(store.names.state, { format: '3' });
+  expect(accepted).toEqual(['4']);
+  await store.redis.hset(store.names.state, { format: '4' });
   expect(await hasIdentity(store, 'other')).toBeFalse();
 });
 

@@ -66,7 +66,7 @@ test('the size of a deletion is that of the plan that it deletes', async () => {
 });
 
 test('the cache serves a qualified key that the stream has delivered, also to searches', async () => {
-  const revision = await createTwins();
+  const revision = Number(await createTwins());
   const cached = addCache();
   for (const entry of await readStream(store)) cached.cache.apply(entry);
   await store.redis.flushall();

@@ -72,11 +72,11 @@ export class IdentityGate {
 
   #refuse(error: Error): void {
     const reason = error.message;
-    const what =
-      error instanceof ForeignStoreError
-        ? 'store identity mismatch, not ready'
-        : 'store not upgraded, not ready';
-    if (reason !== this.refusal) this.#logger.error({ reason }, what);
+    if (reason !== this.refusal) {
+      if (error instanceof ForeignStoreError)
+        this.#logger.error({ reason }, 'store identity mismatch, not ready');
+      else this.#logger.error({ reason }, 'store not upgraded, not ready');
+    }
     this.#refusal = error;
     this.#gate.set(false);
   }

@@ -7,8 +7,8 @@ import { any, expectQueries, toBriefPlan, toRevision } from './member.ts';
 const asLines = { 'content-type': 'application/x-ndjson' };
 const toLines = (...values) => values.map((each) => `${JSON.stringify(each)}\n`).join('');
 
-const createAll = ({ org, createAll }, sample, more = {}) =>
-  createAll([sample.toPlan(org), ...listOtherIds(sample).map((id) => toBriefPlan(id, more))]);
+const createAll = ({ org, createAll }, sample) =>
+  createAll([sample.toPlan(org), ...listOtherIds(sample).map((id) => toBriefPlan(id))]);
 
 test.concurrent('writes, their retries, and their refusals are the same', () =>
   expectSameResponses(async ({ org, send, must }, sample) => {
@@ -67,8 +67,9 @@ test.concurrent('hits, parents, inner hits, sort values, buckets, and the order 
   expectSameResponses(async (member, sample) => {
     const { must, send } = member;
     const { id, serviceId } = sample;
-    await createAll(member, sample, { planName: 'Elm Gold' });
+    await member.create(sample.toPlan(member.org));
     await expectQueries(member, sample);
+    await member.createAll(listOtherIds(sample).map((other) => toBriefPlan(other, { planName: 'Elm Gold' })));
     const all = { match_all: {} };
     const withChild = (type, query) => ({ has_child: { type, query, inner_hits: {} } });
     const byParent = { parent_id: { type: 'linkedService', id: serviceId } };

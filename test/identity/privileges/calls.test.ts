@@ -14,7 +14,9 @@ test('the privileges of every call to Elasticsearch are known', () => {
     .flatMap((text) => [...text.matchAll(/\bsearch((?:\s*\.\w+){1,2})[(<]/g)])
     .map(([, path]) => path.replaceAll(/\s/g, '').slice(1))
     .filter(
-      (call) => call.split('.')[0] in client && !/^(close$|countFallback$|names\.|fields\.)/.test(call),
+      (call) =>
+        call.split('.')[0] in client &&
+        !/^(close$|countFallback$|listJoinShortcuts$|names\.|fields\.)/.test(call),
     );
   expect([...new Set(calls)].sort()).toEqual(Object.keys(actions).sort());
   const raw = files.filter((file) => readFileSync(file, 'utf8').includes('transport.request('));

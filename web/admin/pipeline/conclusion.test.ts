@@ -29,7 +29,7 @@ const ranked: [string, Changes][] = [
     { memory: { usedBytes: 9, warnings: ['Full.'] } },
   ],
   [
-    'Redis has lost confirmed writes to 2 plans.',
+    'Redis has lost confirmed writes to at least 2 plans.',
     { durability: { ...well.durability, warnings: [`${describeLostPlans(2)} ${lossRemedy}`] } },
   ],
   [
