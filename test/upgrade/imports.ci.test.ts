@@ -40,7 +40,7 @@ async function readPlans(base: string, org: string) {
 
 /** Lists the names of added properties, and the paths of all other differences. */
 function compare(before: unknown, after: unknown, path = ''): string[] {
-  if (before === undefined) return [path.replace(/.*\//, '')];
+  if (before === undefined) return after === undefined ? [] : [path.replace(/.*\//, '')];
   if (typeof before !== 'object' || typeof after !== 'object') return before === after ? [] : [path];
   const names = Object.keys({ ...before, ...after });
   return names.flatMap((name) => compare(before[name], after[name], `${path}/${name}`));
@@ -50,6 +50,17 @@ function compare(before: unknown, after: unknown, path = ''): string[] {
 const withoutCopay = ({ planCostShares: { copay: _, ...planCostShares }, ...plan }) => ({
   ...plan,
   planCostShares,
+});
+
+/** A release may have written the same rates in another order, or have repeated a price for the next age. */
+const withPlainRates = ({ premiums, ...plan }) => ({
+  ...plan,
+  premiums: premiums
+    ?.map(({ prices, ...area }) => {
+      const steps = Object.entries(prices).filter(([, price], index, all) => price !== all[index - 1]?.[1]);
+      return { ...area, prices: Object.fromEntries(steps) };
+    })
+    .toSorted((a, b) => a.ratingArea - b.ratingArea),
 });
 
 /** Most releases made the same plans of the same files. Returns the imports that no later release has repeated. */
@@ -91,8 +102,14 @@ for (const { name, file } of releases) {
       }
       await runImport(url, importOrg, ...copies, '--replace');
       const before = await readPlans(url, importOrg);
-      const [former, current] = [recordedPlans, before].map((lines) => lines.map(({ plan }) => plan));
-      expect(new Set(compare(former.map(withoutCopay), current))).toEqual(new Set(added));
+      // A recorded store can also have the plans of the release's other import.
+      const former = recordedPlans.map(({ plan }) =>
+        plans.includes(plan.objectId) ? withoutCopay(plan) : plan,
+      );
+      const current = before.map(({ plan }) => plan);
+      expect(new Set(compare(former.map(withPlainRates), current.map(withPlainRates)))).toEqual(
+        new Set(added),
+      );
 
       await runImport(url, importOrg, ...copies);
       await runImport(url, importOrg, ...copies, '--replace');
