@@ -1,4 +1,5 @@
 import { ExplainedError } from '../src/lib/explained-error.ts';
+import type { Query } from './address/query.ts';
 
 /** The response of `GET /v1/me`, or as much of it as is known. */
 export interface Me {
@@ -24,7 +25,7 @@ export function toOwner(me: Me, org = me.org): string {
 }
 
 /** Returns the organization that an address means: the owner of the plans that it opens, or else the chosen one. */
-export function chooseOrg(me: Me | undefined, query: URLSearchParams): string | undefined {
+export function chooseOrg(me: Me | undefined, query: Query): string | undefined {
   // The owner also counts for other accounts, so that a link to a foreign plan fails rather than open one of their own.
   const owner = query.has('plan') ? query.get('owner') : null;
   return owner || (me?.hasAllOrgs && query.get('org')) || undefined;

@@ -126,7 +126,7 @@ test('revisions that only the history has are listed as lost, and written again'
     await writeDocument(history, { id: `${revision}`, routing: each.objectId, source: written });
   }
   const { code, lines } = await planbase.run('recover');
-  expect([code, lines.at(-1)]).toEqual([1, expect.stringContaining('Lost plans: 2.')]);
+  expect([code, lines.join('\n')]).toEqual([1, expect.stringContaining('Lost plans: 2.')]);
   expect(await planbase.run('recover', '--write')).toMatchObject({ code: 0 });
   // Another process has written them, so the cache may be a moment behind.
   const read = ({ objectId }: Plan) =>

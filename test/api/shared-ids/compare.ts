@@ -42,7 +42,7 @@ function describeExchange({ request, status, headers, text }, org: string, prefi
   const kept = [...headers].filter(([name]) => !changingHeaders.test(name)).map((pair) => pair.join(': '));
   return [request, status, ...kept, text]
     .join('\n')
-    .replaceAll(/(?<=(?:cursor|since|position|_id|"id")(?:":"|=))[\w.~=-]{20,}/gi, (found) =>
+    .replaceAll(/(?<=(?:cursor|since|position|_id|"id)(?:":"|=))[\w.~=-]{20,}/gi, (found) =>
       found.startsWith(prefix) ? found : describeCursor(found),
     )
     .replaceAll(org, 'ORG')
