@@ -65,7 +65,7 @@ test('the examples with paths find whole plans, and mark their inner hits', asyn
   await page.reload();
   await page.getByText('Inner hit').waitFor();
   await page.getByRole('heading', { name: '1 plan', exact: true }).waitFor();
-  expect(await page.locator('.hit code').allInnerTexts()).toEqual([stored[0], `${org}:27283xvx9asdff-504`]);
+  expect(await page.locator('.hit code').allInnerTexts()).toEqual([stored[0], '27283xvx9asdff-504']);
   await expectGoodView(page);
 });
 

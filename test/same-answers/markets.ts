@@ -25,7 +25,10 @@ const changes = {
   missing: () => [],
   withoutRates: ({ premiums, ...plan }) => plan,
   withoutState: ({ state, ...plan }) => plan,
-  withoutBenefits: ({ benefits, ...plan }) => plan,
+  withoutBenefits: ({ benefits, ...plan }) => ({
+    ...plan,
+    planCostShares: { ...plan.planCostShares, copay: 0 },
+  }),
   withOtherId: (plan) => ({ ...plan, objectId: `own-${Bun.hash(plan.objectId)}` }),
   inPartOfCounty: withRates(({ counties, ...rates }) =>
     counties.includes(harris)
