@@ -105,6 +105,13 @@ export const households = [
   ['just over the income limit, as last year', calm, { ...ages(60, 60), income: 87_000 }],
   ['just under the poverty line', calm, { income: 15_700 }],
   ['a new credit', calm, { income: 40_000, previousIncome: 90_000 }],
+  ['a new credit at the same income, with a cheaper plan', cheaper, { ...ages(58, 56), income: 86_000 }],
+  [
+    'a new credit in a state with its own exchange',
+    calm,
+    { income: 40_000, previousIncome: 90_000 },
+    { state: 'GA' },
+  ],
   ['weaker cost-sharing reductions', calm, { income: 30_000, previousIncome: 20_000 }],
   [
     'no longer eligible for a credit',

@@ -16,7 +16,13 @@ import type { Alternative, Note, Quote, QuoteItem, QuoteRequest } from '../../sr
 import { describeByIncome } from './by-income.ts';
 import { describeDrugs } from './drugs.ts';
 import { describePeople, describeSituation, describeStart, toPeriod } from './headline.ts';
-import { concludeQuote, describeRenewal, describeSavings, describeSharedRenewal } from './renewal.ts';
+import {
+  concludeQuote,
+  describeRenewal,
+  describeSavings,
+  describeSharedRenewal,
+  titleSuccessor,
+} from './renewal.ts';
 import { toDollarsAndCents, toLevel, toTable, width } from './table.ts';
 
 /** These notes can change what a household should do, so they stand above the plans. */
@@ -128,7 +134,7 @@ function describePlans(
     subsidy?.detail,
     ...notes.filter(isDecisive).map(({ text }) => text),
     ...(quote.sharedRenewal
-      ? describeSharedRenewal(quote.sharedRenewal)
+      ? describeSharedRenewal(request, { ...quote, renewal: quote.sharedRenewal })
       : describeRenewal(conclusion, quote, situation.calendar)),
   ];
   const hasExpectedCost = assumptions.some(({ code }) => code === 'expected-cost');
@@ -203,7 +209,7 @@ function describeChoices(
   return [
     ...(item
       ? [
-          sharedRenewal ? 'Your current plan:' : 'If you do nothing:',
+          ...(sharedRenewal ? ['Your current plan:'] : titleSuccessor(conclusion)),
           ...describePlan(item, period, '   '),
           '',
         ]

@@ -3,8 +3,11 @@
 import { toDollars } from '../../insurance/rules/care/cost-sharing.ts';
 import { type Calendar, isClosed } from '../../insurance/rules/enrollment/calendar.ts';
 import type { Conclusion } from '../../insurance/rules/renewal/conclusion.ts';
+import type { DoingNothing } from '../../insurance/rules/renewal/doing-nothing.ts';
 import type { Loss, Option } from '../../insurance/rules/renewal/option.ts';
+import { join } from '../../insurance/rules/sentences.ts';
 import { type Text, t } from '../messages/language.ts';
+import { toDayName } from './deadline.ts';
 import { describePeriod } from './period.ts';
 
 export const ruleTexts = {
@@ -44,9 +47,34 @@ export function describeSaving(
     : total;
 }
 
-export function describePremium({ before, now }: Conclusion): string | undefined {
+/** Returns the label of the successor at its premium after the credit. */
+export const nameSuccessor = ({ needsUpdate }: DoingNothing): string =>
+  t(needsUpdate ? 'After you update your application' : 'If you do nothing');
+
+/** Returns the headline for a household that has to apply for a new credit. */
+export const urgeToApply = ({ deadline }: Calendar): string =>
+  deadline === undefined
+    ? t('Apply now to get your tax credit.')
+    : t('Apply by {day} to get your tax credit.', { day: toDayName(deadline) });
+
+function describeNewCredit({ bill }: DoingNothing): string {
+  return bill === undefined
+    ? t('If you do nothing, you may get the credit only with your tax return.')
+    : t('If you do nothing, you pay {amount} a month, and get the credit only with your tax return.', {
+        amount: toDollars(bill),
+      });
+}
+
+export function describePremium({ before, now, doingNothing }: Conclusion): string | undefined {
   if (now === undefined) return undefined;
   const values = { before: toDollars(before), now: toDollars(now) };
+  if (doingNothing.needsUpdate)
+    return join(
+      doingNothing.isCreditNew || before === undefined || before === now
+        ? t('After you update your application, your plan costs {now} a month.', values)
+        : t('After you update your application, your plan goes from {before} to {now} a month.', values),
+      doingNothing.isCreditNew && describeNewCredit(doingNothing),
+    );
   if (before === undefined || before === now) return t('Your plan renews at {now} a month.', values);
   return now > before
     ? t('Your plan goes up from {before} to {now} a month.', values)

@@ -126,7 +126,7 @@ function findAdviceGroup(row: Renewed): GroupName {
     return 'needs-checking';
   const { yearlySaving = 0, item } = conclusion.cheaper?.option ?? {};
   const hasTradeOff = !isTooLate(row) && yearlySaving >= largeAmount * (item?.months ?? 12);
-  const hasNews = changes.length > 0 || conclusion.saving?.kind === 'drug';
+  const hasNews = kind === 'apply' || changes.length > 0 || conclusion.saving?.kind === 'drug';
   return increase >= largeAmount || hasNews || hasTradeOff ? 'large-change' : 'no-action';
 }
 

@@ -104,6 +104,11 @@ function describeAdvice(
             title: 'The tax credit is unknown.',
             text: `The plan renews at ${toDollars(renewal.premium)} a month before any credit.`,
           };
+    case 'apply':
+      return {
+        title: describeNewCredit(quote, calendar.deadline),
+        text: join(describeApplying(conclusion, quote), saving, plan, change, ...otherChanges),
+      };
     case 'switch':
       return { title: saving ?? '', text: join(plan, change, ...otherChanges, nearMiss) };
     case 'stay': {
@@ -178,16 +183,34 @@ function describeReplacement(option: Option | undefined): string {
   return `${plan} costs ${toDollars(Math.abs(increase))} ${increase < 0 ? 'less' : 'more'} a month.`;
 }
 
-function describePremium({ now, increase }: Conclusion): string {
-  if (!increase) return `The plan renews at ${toDollars(now)} a month.`;
-  return `The premium goes ${increase < 0 ? 'down' : 'up'} ${toDollars(Math.abs(increase))} a month.`;
+function describePremium({ now, increase, doingNothing }: Conclusion): string {
+  const when = doingNothing.needsUpdate ? ', after they update their application' : '';
+  if (!increase) return `The plan renews at ${toDollars(now)} a month${when}.`;
+  return `The premium goes ${increase < 0 ? 'down' : 'up'} ${toDollars(Math.abs(increase))} a month${when}.`;
+}
+
+function describeApplying({ now, doingNothing }: Conclusion, { planYear }: RenewalQuote): string {
+  return join(
+    `The plan then costs ${toDollars(now)}.`,
+    doingNothing.bill === undefined
+      ? 'Otherwise, the credit may come only with the tax return.'
+      : `Otherwise, the bill is ${toDollars(doingNothing.bill)}, and the credit comes with the tax return.`,
+    doingNothing.assumesIncome && `This assumes the same income in ${planYear - 1}.`,
+  );
+}
+
+function describeRisk({ assumptions }: RenewalQuote): string {
+  const distance = assumptions.find(({ code }) => code === 'near-income-limit')?.values?.['distance'];
+  return typeof distance === 'number' ? `, but income is only ${toDollars(distance)} under the limit` : '';
+}
+
+function describeNewCredit(quote: RenewalQuote, deadline?: string): string {
+  const when = deadline === undefined ? '' : ` by ${toDayName(deadline)}`;
+  return `Apply${when} for a new credit of ${toDollars(quote.subsidy?.credit)} a month${describeRisk(quote)}.`;
 }
 
 function describeChange(change: Change, quote: RenewalQuote): string {
-  const { renewal, subsidy, assumptions } = quote;
-  const distance = assumptions.find(({ code }) => code === 'near-income-limit')?.values?.['distance'];
-  const risk =
-    typeof distance === 'number' ? `, but income is only ${toDollars(distance)} under the limit` : '';
+  const { renewal, subsidy } = quote;
   const texts: Record<Change, string> = {
     'needs-exemption': 'Their catastrophic plan needs a new hardship or affordability exemption.',
     'other-insurer': `Doing nothing moves them to ${renewal.issuer ?? 'another insurer'}.`,
@@ -196,8 +219,8 @@ function describeChange(change: Change, quote: RenewalQuote): string {
     'different-people': 'Who is on the plan changes.',
     'turns-26': 'A child of 26 needs a policy of their own.',
     'weaker-reductions': `Cost-sharing reductions ${findNextVariant(quote) === '01' ? 'end' : `drop to ${subsidy?.silverVariantLabel}`}.`,
-    'off-exchange': `Their plan is off the exchange. Moving to the Marketplace brings a credit of ${toDollars(subsidy?.credit)} a month${risk}.`,
-    'credit-gained': `Apply for a new credit of ${toDollars(subsidy?.credit)} a month${risk}.`,
+    'off-exchange': `Their plan is off the exchange. Moving to the Marketplace brings a credit of ${toDollars(subsidy?.credit)} a month${describeRisk(quote)}.`,
+    'credit-gained': describeNewCredit(quote),
     'unused-reductions': `They qualify for ${subsidy?.silverVariantLabel}.`,
   };
   return texts[change];

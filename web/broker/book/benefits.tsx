@@ -47,9 +47,9 @@ export function Benefits({ plans }: { readonly plans: readonly Shown[] }) {
       <thead>
         <tr>
           <td />
-          {plans.map(({ item, isOwn }) => (
+          {plans.map(({ item, tag, isOwn }) => (
             <th key={item.objectId} scope="col">
-              {isOwn ? t('If you do nothing') : nameItem(item)}
+              {isOwn ? tag : nameItem(item)}
             </th>
           ))}
         </tr>

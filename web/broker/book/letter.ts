@@ -18,7 +18,15 @@ import { toLongDay } from '../../../src/lib/days.ts';
 import { toShownId } from '../../../src/plan/id.ts';
 import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../src/plan/types.ts';
 import { say, type Text, t } from '../../messages/language.ts';
-import { describePremium, describeSaving, describeStaying, nameOption, ruleTexts } from '../../ui/advice.ts';
+import {
+  describePremium,
+  describeSaving,
+  describeStaying,
+  nameOption,
+  nameSuccessor,
+  ruleTexts,
+  urgeToApply,
+} from '../../ui/advice.ts';
 
 /** A client with a quote. */
 export interface Case {
@@ -99,7 +107,7 @@ export function listPlans({ quote: { renewal, picks = [] }, conclusion, isCancel
       ? [
           {
             item: renewal.item,
-            tag: t(isCanceled ? 'Your current plan' : 'If you do nothing'),
+            tag: isCanceled ? t('Your current plan') : nameSuccessor(conclusion.doingNothing),
             isOwn: !isCanceled,
           },
         ]
@@ -159,7 +167,7 @@ function describeOpening(
   renewal: Renewal,
   clientCase: Case,
 ): { title: string; lead: string } {
-  const { kind, lostCredit, isAllMedicare, before, now } = conclusion;
+  const { kind, lostCredit, isAllMedicare, before, now, doingNothing } = conclusion;
   const premium =
     describePremium(conclusion) ??
     (before !== undefined && t('You pay {amount} a month now.', { amount: toDollars(before) }));
@@ -198,9 +206,20 @@ function describeOpening(
       };
     case 'unknown':
       return { title: t('Check your renewal notice.'), lead: join(say.renewal(renewal), premium, offer) };
+    case 'apply': {
+      const { planYear: year } = renewal.previous;
+      const assumed =
+        doingNothing.assumesIncome && t('We assume that your income was the same in {year}.', { year });
+      return { title: urgeToApply(clientCase.calendar), lead: join(choice, assumed) };
+    }
     case 'switch':
       return { title: saving ?? '', lead: join(premium, offer) };
     case 'stay':
+      if (doingNothing.needsUpdate)
+        return {
+          title: t('Update your application for {year}.', { year: clientCase.quote.planYear }),
+          lead: join(premium, describeStaying(conclusion)),
+        };
       return {
         title: t('Your plan renews at {now} a month.', { now: toDollars(now) }),
         lead: join(before !== undefined && before !== now && premium, describeStaying(conclusion)),

@@ -50,11 +50,12 @@ function describeTiming({ calendar, quote, isCanceled }: Case): string {
 
 export function describeNextStep(clientCase: Case, contact: Contact) {
   const { quote, conclusion, calendar } = clientCase;
+  const bill = conclusion?.doingNothing.bill;
   const renews =
-    conclusion?.now !== undefined &&
+    bill !== undefined &&
     !clientCase.isCanceled &&
     !quote.renewal?.hasInsurerLeft &&
-    t('If you do nothing, your plan renews at {amount} a month.', { amount: toDollars(conclusion.now) });
+    t('If you do nothing, your plan renews at {amount} a month.', { amount: toDollars(bill) });
   if (conclusion?.isAllMedicare)
     return {
       title: askToCall(contact, undefined),

@@ -696,6 +696,16 @@ export interface Texts {
   "Find current plans at {site}": { site: string | number };
   "Free help from {site}:": { site: string | number };
   "If you do nothing": {  };
+  "After you update your application": {  };
+  "Apply now to get your tax credit.": {  };
+  "Apply by {day} to get your tax credit.": { day: string | number };
+  "If you do nothing, you may get the credit only with your tax return.": {  };
+  "If you do nothing, you pay {amount} a month, and get the credit only with your tax return.": { amount: string | number };
+  "After you update your application, your plan costs {now} a month.": { now: string | number };
+  "After you update your application, your plan goes from {before} to {now} a month.": { before: string | number; now: string | number };
+  "We assume that your income was the same in {year}.": { year: string | number };
+  "You had no tax credit in {year}, so you are billed the full premium.": { year: string | number };
+  "Update your application for {year}.": { year: string | number };
   "Immigration documents, for anyone who is not a citizen": {  };
   "It costs {amount} a month after your tax credit.": { amount: string | number };
   "It costs {amount} a month, before any tax credit.": { amount: string | number };

@@ -3,7 +3,7 @@ import type { Calendar } from '../../../insurance/rules/enrollment/calendar.ts';
 import { isMinor } from '../../../insurance/rules/expected/notes.ts';
 import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import type { AssumptionCode } from '../../../insurance/rules/quote/note-codes.ts';
-import type { Quote, Renewal } from '../../../src/plan/types.ts';
+import type { Quote } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { say, t } from '../../messages/language.ts';
@@ -16,7 +16,7 @@ import { NextStep, Paper } from '../../ui/print/paper.tsx';
 import { SbcLinks } from '../../ui/print/sbc-links.tsx';
 import { listDrugChanges } from '../drugs/words.ts';
 import { listAssumptions } from '../finder/notes.tsx';
-import { readKind } from '../finder/quotes.ts';
+import { type OwnRenewal, readKind } from '../finder/quotes.ts';
 import { readCalendar } from '../finder/start-date.ts';
 import { describeShopper } from '../finder/summary.ts';
 import { Warnings } from '../plan/warnings.tsx';
@@ -39,7 +39,7 @@ interface ProposalProps extends Printout {
   readonly query: Query;
   readonly plans: readonly Compared[];
   readonly rows: Comparison;
-  readonly renewal: Renewal | undefined;
+  readonly renewal: OwnRenewal | undefined;
   readonly verdict: Verdict | undefined;
   readonly agency: Agency;
 }

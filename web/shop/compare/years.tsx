@@ -1,22 +1,23 @@
-import type { Renewal } from '../../../src/plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { toHref } from '../../navigation/location.ts';
+import { nameSuccessor } from '../../ui/advice.ts';
 import { Axis, BarKey, toScale } from '../../ui/cost-bar.tsx';
 import { titleCosts } from '../../ui/period.ts';
 import { PlanRow } from '../../ui/plan-row.tsx';
 import { isBeforeCredit } from '../finder/notes.tsx';
+import type { OwnRenewal } from '../finder/quotes.ts';
 import { noteCovered } from '../plan/figures.ts';
 import type { Compared } from './compared.ts';
 import type { Verdict } from './conclusion.ts';
 import { findNewestQuote } from './rows.ts';
 
 /** Says why a plan is in a comparison, or stands out in it. It is empty for the others. */
-export function toTag(each: Compared, verdict: Verdict | undefined, renewal: Renewal | undefined): string {
+export function toTag(each: Compared, verdict: Verdict | undefined, renewal: OwnRenewal | undefined): string {
   const { objectId, planYear } = each.plan;
   const tags = [
     each.offer?.past && planYear,
     objectId === renewal?.previous.objectId && t('Current plan'),
-    objectId === renewal?.objectId && t('If you do nothing'),
+    objectId === renewal?.objectId && nameSuccessor(renewal.doingNothing),
     verdict?.tags.get(each),
   ];
   return tags.filter(Boolean).join(' · ');
@@ -26,7 +27,7 @@ export function toTag(each: Compared, verdict: Verdict | undefined, renewal: Ren
 export function Years(props: {
   readonly plans: readonly Compared[];
   readonly verdict: Verdict | undefined;
-  readonly renewal: Renewal | undefined;
+  readonly renewal: OwnRenewal | undefined;
 }) {
   const { plans, verdict, renewal } = props;
   const items = plans.flatMap(({ offer }) => offer?.item ?? []);

@@ -1,6 +1,7 @@
 /** Turns the state of the page into requests for quotes. */
 
 import { carryOver } from '../../../insurance/rules/renewal/carried-over.ts';
+import { type DoingNothing, findDoingNothing } from '../../../insurance/rules/renewal/doing-nothing.ts';
 import { toYearEarlier } from '../../../insurance/rules/renewal/year-earlier.ts';
 import { pediatricAgeLimit } from '../../../insurance/rules/subsidy/programs.ts';
 import {
@@ -263,14 +264,17 @@ export function quoteRenewing(count: number, request: QuoteRequest, signal: Abor
 export const describeUnknownPlan = (): string =>
   t('We cannot find your current plan among those sold at this address. Select it again.');
 
-/** Returns what becomes of the `currentPlan` in the address. */
-export async function findRenewal(query: Query, signal: AbortSignal | null): Promise<Renewal> {
+export type OwnRenewal = Renewal & { readonly doingNothing: DoingNothing };
+
+/** Returns what becomes of the `currentPlan` in the address, or undefined if that plan was not sold there. */
+export async function findRenewal(query: Query, signal: AbortSignal | null): Promise<OwnRenewal | undefined> {
   const request = { ...toRequest(query), ...readRenewing(query), limit: 0 };
   const quote = await quoteShopper(query, request, signal).catch((error: unknown) => {
     if (!isAbout(error, '/currentPlan')) throw error;
   });
-  if (quote?.renewal !== undefined) return quote.renewal;
-  throw new Error(describeUnknownPlan());
+  if (quote?.renewal === undefined) return undefined;
+  const { renewal } = quote;
+  return { ...renewal, doingNothing: findDoingNothing(request, { ...quote, renewal }) };
 }
 
 /** Returns the ids of a plan's on-exchange variants. Requesting all of them hides the shopper's variant, which would reveal their income. */

@@ -5,7 +5,7 @@ import { isClosed } from '../../../insurance/rules/enrollment/calendar.ts';
 import { toYear } from '../../../insurance/rules/enrollment/days.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
-import { describePremium, describeSaving, describeStaying } from '../../ui/advice.ts';
+import { describePremium, describeSaving, describeStaying, urgeToApply } from '../../ui/advice.ts';
 import type { Headline } from '../../ui/band.tsx';
 import { describeChance } from '../../ui/deadline.ts';
 import { describeTotal } from '../../ui/period.ts';
@@ -13,7 +13,7 @@ import type { Renewing } from './renewing.ts';
 
 export function concludeRenewal(renewing: Renewing): Headline {
   const { planYear: year, renewal, subsidy } = renewing.quote;
-  if (renewing.shared && ['switch', 'stay', 'credit-lost'].includes(renewing.kind))
+  if (renewing.shared && ['apply', 'switch', 'stay', 'credit-lost'].includes(renewing.kind))
     return { title: t('If you do nothing, you stay on one policy.'), text: describePremium(renewing.shared) };
   switch (renewing.kind) {
     case 'program':
@@ -46,6 +46,8 @@ export function concludeRenewal(renewing: Renewing): Headline {
                 amount: toDollars(renewal.premium),
               }),
       };
+    case 'apply':
+      return { title: urgeToApply(renewing.calendar), text: describePremium(renewing) };
     case 'switch':
       return {
         title: describeSaving(renewing, renewing.calendar, describeTotal) ?? '',

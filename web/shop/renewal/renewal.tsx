@@ -8,7 +8,7 @@ import type { Query } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { toHref } from '../../navigation/location.ts';
-import { nameOption } from '../../ui/advice.ts';
+import { nameOption, nameSuccessor } from '../../ui/advice.ts';
 import { maxCompared } from '../../ui/compared.tsx';
 import { Axis, BarKey } from '../../ui/cost-bar.tsx';
 import { Note } from '../../ui/note.tsx';
@@ -29,14 +29,19 @@ interface Props {
 /** What happens if the shopper does nothing, next to the alternatives. */
 export function RenewalCard({ query, of: renewing, scale }: Props & { readonly scale: number }) {
   const { quote, items } = renewing;
+  const { doingNothing } = renewing.shared ?? renewing;
   const year = quote.planYear - 1;
   return (
     <section class="renewal" aria-labelledby="renewal">
       <div class="heading">
         <h2 id="renewal">{t('Your {year} renewal', { year: quote.planYear })}</h2>
-        <small>{describeCredit(quote)}</small>
+        <small>
+          {describeCredit(quote)}{' '}
+          {doingNothing.assumesIncome && t('We assume that your income was the same in {year}.', { year })}
+        </small>
       </div>
       <ul class="offers picks">
+        {doingNothing.needsUpdate && <FullPremium quote={quote} bill={doingNothing.bill} />}
         {items.map((item) => (
           <OfferCard
             key={item.objectId}
@@ -92,12 +97,33 @@ function EarlierCredit({ query, year }: { readonly query: Query; readonly year: 
   );
 }
 
-function toTag(item: QuoteItem, { quote: { renewal }, options, option: advised, shared }: Renewing): string {
+/** The bill of a household that does not apply for its credit. */
+function FullPremium({ quote, bill }: Pick<Renewing, 'quote'> & { readonly bill: number | undefined }) {
+  if (bill === undefined) return null;
+  return (
+    <li class="offer">
+      <div>
+        <p class="tag">{t('If you do nothing')}</p>
+        <p class="about">
+          {t('You had no tax credit in {year}, so you are billed the full premium.', {
+            year: quote.planYear - 1,
+          })}
+        </p>
+      </div>
+      <div class="price">
+        <b>{toDollars(bill)}</b> <small>{t('a month')}</small>
+      </div>
+    </li>
+  );
+}
+
+function toTag(item: QuoteItem, renewing: Renewing): string {
+  const { quote, options, option: advised, shared, doingNothing } = renewing;
   const option = options.find((each) => each.item === item);
-  if (option === undefined) return t(shared ? 'Your current plan' : 'If you do nothing');
+  if (option === undefined) return shared ? t('Your current plan') : nameSuccessor(doingNothing);
   const rule = nameOption(option);
   if (option !== advised || shared) return rule;
-  return renewal.item === undefined
+  return quote.renewal.item === undefined
     ? addDifference(rule, option.increase)
     : t('If you switch: {rule}', { rule: rule.toLowerCase() });
 }
