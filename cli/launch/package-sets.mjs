@@ -13,7 +13,7 @@ const toolCommands = ['test', 'bench', 'load', 'chaos', 'pact', 'watch', 'page',
 
 /** Those of the runtime dependencies that no client command imports. */
 const servicePackages =
-  /^(@elastic\/|@elysiajs\/|@opentelemetry\/|(elysia|ioredis|oidc-provider|pino|rascal|swagger-ui-dist)$)/;
+  /^(@elastic\/|@elysiajs\/|@opentelemetry\/|@prometheus-io\/|(elysia|ioredis|oidc-provider|pino|rascal|swagger-ui-dist)$)/;
 
 /**
  * @param {string | undefined} command
