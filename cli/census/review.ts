@@ -17,10 +17,13 @@ import {
   ReviewError,
   type ReviewedColumn,
 } from '../../insurance/people-files/census/review.ts';
+import { readChunks, readText } from '../../src/client/files/decode.ts';
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { table } from '../../src/lib/terminal/print.ts';
+import { encodingOption, offerEncodings, readEncoding } from '../encoding.ts';
 import { userPath } from '../user-path.ts';
 
 export const reviewOptions = {
@@ -41,18 +44,21 @@ export const reviewOptions = {
   },
 } as const satisfies Options;
 
+/** The options with which `census` and `renewals` read their file. */
+export const fileOptions = { ...reviewOptions, ...encodingOption } as const;
+
 const maxPrinted = 20;
 const maxCellLength = 40;
 
 /** Reads a file with the user's corrections, prints how it was read, and saves the corrections if they suffice. */
 export async function readWithReview<Read extends { review: Review; leftOut: readonly LeftOut[] }>(
-  values: Values<typeof reviewOptions>,
+  values: Values<typeof fileOptions>,
   read: (corrections: Corrections) => Promise<Read>,
 ): Promise<Read> {
   const given = listCorrections(values, 'Medical=coverage', 'Status:LOA=Active');
   const saved = await readSaved(values.corrections);
-  const result = await read({ given, saved }).catch((cause) => {
-    if (!(cause instanceof ReviewError)) throw cause;
+  const result = await read({ given, saved, encoding: readEncoding(values.encoding) }).catch((cause) => {
+    if (!(cause instanceof ReviewError)) offerEncodings(cause);
     printLines(describeColumns(cause.review));
     throw new ExplainedError(
       [cause.message, ...listRemedies(cause.review, true)].map(toPrintable).join('\n'),
@@ -76,7 +82,10 @@ export async function readWithReview<Read extends { review: Review; leftOut: rea
 export async function readSaved(path: string | undefined): Promise<SavedCorrections[]> {
   const file = path === undefined ? undefined : Bun.file(userPath(path));
   if (file === undefined || !(await file.exists())) return [];
-  const saved = parseSaved(await file.text());
+  const text = await readText(readChunks(file)).catch((cause) => {
+    throw new ExplainedError(`${file.name}: ${toReason(cause)}`, { cause });
+  });
+  const saved = parseSaved(text);
   if (saved === undefined)
     throw new ExplainedError(`${file.name} is not a file of corrections. Name another file.`);
   return saved;

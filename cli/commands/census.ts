@@ -17,7 +17,7 @@ import { toPrintable } from '../../src/lib/printable.ts';
 import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
 import { openFiles } from '../census/files.ts';
-import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
+import { fileOptions, printLines, readWithReview, shorten } from '../census/review.ts';
 import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { apiOptions } from './api-options.ts';
 
@@ -35,7 +35,7 @@ const options = {
   },
   dependents: { value: 'SHARE', text: "Small group: the same for each employee's dependents together." },
   ichra: { value: 'AMOUNT', text: 'Tests an ICHRA with this monthly allowance instead.' },
-  ...reviewOptions,
+  ...fileOptions,
   org: { value: 'ORG', text: 'Quotes the plans of this organization.' },
   ...fromOption,
   ...apiOptions,

@@ -7,6 +7,7 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import { checkOrg } from '../../src/routes/generated/validators.js';
 import { readWithDrugs } from '../drugs/drug-files.ts';
+import { offerEncodings } from '../encoding.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
 import { toDrugTarget } from '../publish/drug-target.ts';
 import { Edition } from '../publish/edition.ts';
@@ -103,7 +104,7 @@ export const publish = defineCommand(
             toPaths(files),
             options,
             async () => toDrugTarget(edition, site.previous),
-            (paths) => addFiles(edition, paths, options),
+            (paths) => addFiles(edition, paths, options).catch(offerEncodings),
           );
       code = Math.max(reading, (await runPublish(site, edition, changes)).code);
     } else {

@@ -13,14 +13,14 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import type { Quote } from '../../src/plan/types.ts';
 import { openFiles } from '../census/files.ts';
-import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
+import { fileOptions, printLines, readWithReview, shorten } from '../census/review.ts';
 import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { apiOptions } from './api-options.ts';
 
 const options = {
   year: { value: 'YEAR', text: 'The plan year to renew for, such as 2027. Ages count on its first day.' },
   out: { value: 'FILE', text: 'The workbook to write: .xlsx.' },
-  ...reviewOptions,
+  ...fileOptions,
   org: { value: 'ORG', text: 'Quotes the plans of this organization.' },
   ...fromOption,
   ...apiOptions,

@@ -48,7 +48,7 @@ async function startExchange() {
 }
 
 test.each([
-  ['not valid UTF-8', tables['Networks.csv'].replace('Select', 'Select®')],
+  ['is not in UTF-8', tables['Networks.csv'].replace('Select', 'Select®')],
   ['missing the column NetworkURL', tables['Networks.csv'].replace('URL', 'LINK')],
   ['the expected columns', tables['Networks.csv'].replace('NETWORK ID', 'KEY')],
   ['a web page', '<html>'],

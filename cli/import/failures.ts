@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { explainRefusal, type FileLine } from '../../src/client/files/file-line.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
@@ -14,9 +15,9 @@ const maxReadBytes = 64 * 1_048_576;
 /** Writes failed lines to a file, each with its problem. Creates the file only if a line fails. */
 export class Failures {
   readonly path: string;
-  /** Why the first lines failed. */
-  reasons: string[] = [];
   bytes: number;
+  #reasons: string[] = [];
+  #hasOtherEncoding = false;
   readonly #isTable: boolean;
   /** The position of each failed plan in the input file, by its number. `replace` needs it to rebuild the messages. */
   readonly #places = new Map<number, Omit<FileLine, 'end'>>();
@@ -34,16 +35,24 @@ export class Failures {
     else truncateSync(this.path, this.bytes);
   }
 
+  /** Why the first lines failed. */
+  get reasons(): readonly string[] {
+    const remedy =
+      "For the lines that are not in UTF-8, you can also name the file's encoding, as in --encoding windows-1252.";
+    return this.#hasOtherEncoding ? [...this.#reasons, remedy] : this.#reasons;
+  }
+
   /** @param number line number in the whole file */
   add(number: number, { unsent, bytes = unsent, origin }: ImportLine, answer: Answer): void {
     if (origin !== undefined && this.bytes <= maxReadBytes)
       this.#places.set(number, { number, bytes, origin });
+    if (bytes !== undefined && !isUtf8(bytes)) this.#hasOtherEncoding = true;
     this.#write(number, bytes === undefined ? undefined : new TextDecoder().decode(bytes), answer);
   }
 
   #write(number: number, text: string | undefined, { status, problem }: Answer): void {
-    if (this.reasons.length < maxReasons)
-      this.reasons.push(
+    if (this.#reasons.length < maxReasons)
+      this.#reasons.push(
         this.#isTable && text !== undefined
           ? explainPlan(text, problem)
           : explainRefusal(this.#places.get(number) ?? { number, bytes: undefined }, explain(problem)),
@@ -84,7 +93,7 @@ export class Failures {
   /** Replaces all failed lines. */
   replace(lines: readonly FailedLine[]): void {
     this.bytes = 0;
-    this.reasons = [];
+    this.#reasons = [];
     rmSync(this.path, { force: true });
     for (const { line, text, ...answer } of lines) this.#write(line, text, answer);
   }

@@ -26,7 +26,10 @@ export interface Position {
 interface Saved {
   /** The version of Planbase that saved the position. A file without it counts as that of another version. */
   readonly version?: string;
-  /** A JSON array that identifies the files and the target, followed by the conversion of tables or the `--org` of JSON. */
+  /**
+   * A JSON array that identifies the files and the target, followed by the conversion of tables or the `--org` of JSON,
+   * and any `--encoding`.
+   */
   readonly identity: string;
   readonly position: Position;
 }
@@ -41,14 +44,14 @@ export const beginning: Position = { offset: 0, lines: 0, failedBytes: 0, outcom
 export function openJournal(
   instance: Instance,
   paths: readonly string[],
-  target: Omit<Target, 'token'>,
+  target: Omit<Target, 'token'> & { readonly encoding?: string | undefined },
   conversion: string | undefined,
 ) {
   const [real = '', ...others] = paths.map((path) => realpathSync(path));
   const files = [...identify(real), target.url, target.existing, ...others.flatMap(identify)];
   // A table's conversion includes its organization.
   const choices = conversion ?? target.org;
-  const identity = JSON.stringify(choices === undefined ? files : [...files, choices]);
+  const identity = JSON.stringify([...files, choices, target.encoding].filter((each) => each !== undefined));
   const folder = join(instance.top, 'imports');
   const name = createHash('sha256').update(real).digest('hex').slice(0, 32);
   const file = join(folder, `${name}.json`);

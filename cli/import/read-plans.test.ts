@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
 import type { Chunks } from '../../src/client/files/decode.ts';
-import { explainRefusal } from '../../src/client/files/file-line.ts';
+import { explainRefusal, parseInPlace } from '../../src/client/files/file-line.ts';
 import { PlanFile } from '../../src/client/files/plan-file.ts';
 import { planNumber } from '../../test/support/plans.ts';
 
@@ -42,9 +42,8 @@ const files: readonly (readonly [form: string, bytes: Uint8Array])[] = [
   ['a list after a byte order mark', utf8(`\uFEFF${JSON.stringify(plans)}`)],
   ['UTF-16 with a byte order mark', utf16(`\uFEFF${ndjson}`, false)],
   ['UTF-16, big-endian, with a byte order mark', utf16(`\uFEFF${ndjson}`, true)],
-  ['UTF-16', utf16(JSON.stringify(plans), false)],
   ['gzip', gzipSync(ndjson)],
-  ['gzip of UTF-16', gzipSync(utf16(ndjson, true))],
+  ['gzip of UTF-16', gzipSync(utf16(`\uFEFF${ndjson}`, true))],
   ['an export with marks', utf8(`${lines.join('\n{"token":"2.1"}\n')}\n{"token":"2.2","complete":true}\n`)],
 ];
 
@@ -85,9 +84,18 @@ test.each([
   ['a page', utf8('<html>\n'), 'does not begin with a JSON object or list'],
   ['a spreadsheet', utf8('PK\u0003\u0004 and more'), 'spreadsheet'],
   ['half of a gzip file', gzipSync(ndjson).subarray(0, 100), 'damaged or incomplete'],
-  ['half of a character in UTF-16', utf16(ndjson, false).subarray(0, 101), 'not valid'],
+  ['half of a character in UTF-16', utf16(`\uFEFF${ndjson}`, false).subarray(0, 101), 'not valid'],
+  ['UTF-16 without a byte order mark', utf16(ndjson, false), 'Line 1 of the file is not in UTF-8'],
 ])('reading plans as JSON explains what is wrong with %s', async (_, bytes, message) => {
   await expect(read(bytes)).rejects.toThrow(message);
+});
+
+test('a line that is not in UTF-8 spoils no other, and is read if its encoding is named', async () => {
+  const bytes = Buffer.from('{"a":"x"}\n{"a":"Ni\x96os"}\n{"a":"y"}\n', 'latin1');
+  const faults = (await read(bytes)).map((line) => 'detail' in parseInPlace(line.bytes, line));
+  expect(faults).toEqual([false, true, false]);
+  const named = await Array.fromAsync(new PlanFile(inChunks(bytes, 7), 0, 10_000, 'macintosh').lines());
+  expect(parse(named)).toEqual([{ a: 'x' }, { a: 'Niños' }, { a: 'y' }]);
 });
 
 test('a comma on a line of its own is no plan', async () => {

@@ -3,11 +3,13 @@ import { existsSync, statSync } from 'node:fs';
 import type { StepOptions } from '../../insurance/plan-files/steps.ts';
 import type { Options, Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { encodingOption, readEncoding } from '../encoding.ts';
 import { userPath } from '../user-path.ts';
 import type { Reading } from './options.ts';
 import { readStates } from './states.ts';
 
 export const readingOptions = {
+  ...encodingOption,
   state: { value: 'STATE', text: 'Read only these states from tables, such as TX or TX,OK.' },
   year: {
     value: 'YEAR',
@@ -31,6 +33,7 @@ export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 
   if (values.year !== undefined && !/^20\d\d$/.test(values.year))
     throw new ExplainedError('--year must be a plan year, such as 2027.');
   return {
+    encoding: readEncoding(values.encoding),
     year: values.year === undefined ? undefined : Number(values.year),
     states: readStates(values.state),
     confirmValues: values['confirm-values'],

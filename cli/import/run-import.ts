@@ -4,6 +4,7 @@ import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import { readWithDrugs } from '../drugs/drug-files.ts';
+import { offerEncodings } from '../encoding.ts';
 import { findOrgAnyway } from '../sign-in/me.ts';
 import { hasInsurance } from '../up/has-insurance.ts';
 import { confirmColumns } from './confirm-columns.ts';
@@ -61,7 +62,7 @@ function importFiles(paths: readonly string[], options: ImportOptions): Promise<
     return ApiTarget.open(options);
   };
   return readWithDrugs(paths, options, openTarget, (others, target) =>
-    importPlans(others, { ...options, onUnwritten: target?.assume }),
+    importPlans(others, { ...options, onUnwritten: target?.assume }).catch(offerEncodings),
   );
 }
 
@@ -72,6 +73,7 @@ async function importPlans(paths: readonly string[], options: ImportOptions): Pr
   const files = await openFiles(
     paths.map((path) => Bun.file(path)),
     options.columns && { ...options.columns, findOrg },
+    () => options.encoding,
   );
   if (options.columns !== undefined) await confirmColumns(files?.columns, options.columns, options.dryRun);
   if (files === undefined) return await importJson(paths, options);

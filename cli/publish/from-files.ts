@@ -46,7 +46,11 @@ export async function addFiles(
   paths: readonly string[],
   options: FileOptions,
 ): Promise<number> {
-  const files = await openFiles(paths.map((path) => Bun.file(path)));
+  const files = await openFiles(
+    paths.map((path) => Bun.file(path)),
+    undefined,
+    () => options.encoding,
+  );
   const [path] = paths;
   const failures = new Failures(
     path === undefined ? userPath('publish.failed.ndjson') : `${path}.failed.ndjson`,
@@ -183,8 +187,8 @@ async function readJson(
 ): Promise<boolean> {
   if (options.states !== undefined) throw new ExplainedError('--state works only with tables and CMS files.');
   const supplier = { readStored: async () => undefined, findOrg: async () => org };
-  const declarations = options.wholeMarket ? await readWholeMarkets(path, options.signal, supplier) : [];
-  const file = new PlanFile(openSource(path), 0, maxLineBytes);
+  const declarations = options.wholeMarket ? await readWholeMarkets(path, options, supplier) : [];
+  const file = new PlanFile(openSource(path), 0, maxLineBytes, options.encoding);
   for await (const line of file.lines()) await intake.addLine(line);
   for (const declaration of declarations) intake.declare(declaration);
   return warnIfCut(file);

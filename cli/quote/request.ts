@@ -1,6 +1,7 @@
 /** The request of `quote`, from its options or from a file. */
 
 import { readAmount } from '../../insurance/sheets/cells.ts';
+import { readChunks, readText } from '../../src/client/files/decode.ts';
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
@@ -108,12 +109,11 @@ export function toInteger(option: string, text: string): number {
 
 /** @param name a path, or `-` for standard input */
 export async function readRequest(name: string): Promise<unknown> {
-  const bytes = await (name === '-' ? Bun.stdin : Bun.file(userPath(name))).bytes().catch((cause) => {
+  const file = name === '-' ? Bun.stdin : Bun.file(userPath(name));
+  const text = await readText(readChunks(file)).catch((cause) => {
     throw new ExplainedError(`The request cannot be read: ${toReason(cause)}`, { cause });
   });
-  // Windows PowerShell writes UTF-16.
-  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
-  const parsed = parseJson(Buffer.from(new TextDecoder(isUtf16 ? 'utf-16' : 'utf-8').decode(bytes)), {
+  const parsed = parseJson(Buffer.from(text), {
     notUtf8: 'is not UTF-8',
     invalid: (fault) =>
       `is not valid JSON${fault ? `: at line ${fault.line}, column ${fault.column}, ${fault.problem}` : ''}`,

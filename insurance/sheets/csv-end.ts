@@ -1,4 +1,4 @@
-import { type Chunks, toUtf8 } from '../../src/client/files/decode.ts';
+import type { Chunks } from '../../src/client/files/decode.ts';
 import { parseCsv } from './csv.ts';
 import { type Cell, textOf } from './row.ts';
 
@@ -12,7 +12,7 @@ export class CsvEnd {
   async *parse(read: () => Chunks, delimiter: string): AsyncGenerator<Cell[][], void, undefined> {
     let lastByte = 0;
     async function* watch(): Chunks {
-      for await (const chunk of toUtf8(read())) {
+      for await (const chunk of read()) {
         lastByte = chunk.at(-1) ?? lastByte;
         yield chunk;
       }

@@ -20,24 +20,7 @@ async function expectSameAsLibrary(bytes: Uint8Array, size: number, delimiter = 
   expect(await collect(parseCsv(read, delimiter))).toEqual(await collect(parseAnyCsv(read(), delimiter)));
 }
 
-const signs = [
-  'a',
-  'é',
-  '😀',
-  ' ',
-  ',',
-  ';',
-  '\t',
-  '"',
-  '""',
-  '\n',
-  '\r\n',
-  '\r',
-  '\0',
-  '\uFEFF',
-  '#N/A',
-  "'=",
-];
+const signs = ['a', 'é', '😀', ' ', ',', ';', '\t', '"', '""', '\n', '\r\n', '\r', '\uFEFF', '#N/A', "'="];
 const anyText = fc.string({ unit: fc.constantFrom(...signs), maxLength: 12 });
 const regularText = fc.array(fc.array(anyText, { minLength: 2, maxLength: 4 }), {
   minLength: 1,
@@ -67,7 +50,7 @@ test.each([
   ['a letter that is cut off', Buffer.from('a,b\nc,é').subarray(0, -1)],
   ['a long record', Buffer.from(`a,b\nc,"${'d\n'.repeat(40_000)}"\ne,f\n`)],
   ['a quote without its end in a large file', Buffer.from(`a,b\nc,"${'d,e\n'.repeat(270_000)}`)],
-  ['UTF-16', Buffer.from('\uFEFFa,b\r\nc,"é"\r\n', 'utf16le')],
+  ['a NUL character', Buffer.from('a,b\nc,\0\n')],
 ])('the CSV reader gives the same result as the CSV library for a file with %s', (_, bytes) =>
   expectSameAsLibrary(bytes, 50_000),
 );

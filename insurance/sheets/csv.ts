@@ -1,5 +1,5 @@
 import { CsvError, type Options, type Parser, parse } from 'csv-parse';
-import { type Chunks, requireUtf8, toUtf8 } from '../../src/client/files/decode.ts';
+import { type Chunks, requireUtf8 } from '../../src/client/files/decode.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { isMalformed, markMalformed } from './malformed-records.ts';
 import { hasMisplacedQuote, splitRegularCsv } from './regular-csv.ts';
@@ -18,7 +18,7 @@ const csvFormat = {
 } satisfies Options;
 
 /**
- * Parses the records of a CSV file.
+ * Parses the records of a CSV file in UTF-8.
  *
  * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has an unclosed quote
  */
@@ -27,7 +27,7 @@ export async function* parseCsv(
   delimiter: string,
 ): AsyncGenerator<Cell[][], void, undefined> {
   let count = 0;
-  for await (const records of splitRegularCsv(toUtf8(read()), delimiter)) {
+  for await (const records of splitRegularCsv(read(), delimiter)) {
     // Falls back to csv-parse, which starts over so that its error messages have the right line number.
     if (records === 'irregular') return yield* parseAnyCsv(read(), delimiter, count);
     count += records.length;
@@ -51,7 +51,7 @@ export async function* parseAnyCsv(
   const ended = new Promise<void>((resolve, reject) => parser.on('end', resolve).on('error', reject));
   const write = (text: string) => new Promise<unknown>((resolve) => parser.write(text, resolve));
   try {
-    for await (const text of requireUtf8(toUtf8(source))) {
+    for await (const text of requireUtf8(source)) {
       await Promise.race([write(text), ended]);
       yield records;
       records = [];

@@ -25,7 +25,7 @@ export async function* splitRegularCsv(
   let isFirst = true;
   const split = (bytes: Uint8Array): Split => {
     const text = decode(bytes);
-    if (text === undefined) return 'irregular';
+    if (text === undefined || text.includes('\0')) return 'irregular';
     return splitRecord(isFirst ? text.replace(/^\uFEFF/, '') : text, delimiter);
   };
   for await (const chunk of toSmallChunks(source)) {

@@ -6,6 +6,7 @@ import {
   toHex,
   toUtf8,
 } from '../../src/client/files/decode.ts';
+import { EncodingError, type FindEncoding } from '../../src/client/files/encoding-question.ts';
 import { findJsonLine } from '../../src/client/files/misplaced-json.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { CsvEnd } from './csv-end.ts';
@@ -37,6 +38,11 @@ export interface Table {
   batches(endsRow?: EndsRow): AsyncIterable<Rows> | Iterable<Rows>;
 }
 
+interface Opening {
+  readonly isPlanFile: boolean;
+  readonly findEncoding: FindEncoding | undefined;
+}
+
 /** A title and blank rows may stand above the header. */
 const maxRowsAboveHeader = 20;
 /** How much of a file is read to detect its format. */
@@ -50,29 +56,35 @@ const maxInnerWorkbookBytes = 128 * 2 ** 20;
  *
  * @throws {ExplainedError} if the file is none of these, or damaged
  */
-export function openTables(file: NamedFile): Promise<readonly Table[] | undefined> {
-  return openFile(file, false);
+export function openTables(
+  file: NamedFile,
+  findEncoding?: FindEncoding,
+): Promise<readonly Table[] | undefined> {
+  return openFile(file, { isPlanFile: false, findEncoding });
 }
 
 /**
- * Like `openTables`, but for files of insurance plans, with two differences:
+ * Like `openTables`, but for files of insurance plans, with these differences:
  * - Detection of the CSV delimiter allows for lists in cells, such as `MN; WI; ND` in a comma-separated file.
  * - A workbook's cells also report what their plain text loses: a superscript, a struck-out part, or a time of day.
+ * - A table with the column `objectId` must be in Unicode, whatever `findEncoding` says.
  */
-export function openPlanTables(file: NamedFile): Promise<readonly Table[] | undefined> {
-  return openFile(file, true);
+export function openPlanTables(
+  file: NamedFile,
+  findEncoding?: FindEncoding,
+): Promise<readonly Table[] | undefined> {
+  return openFile(file, { isPlanFile: true, findEncoding });
 }
 
-async function openFile(file: NamedFile, isPlanFile: boolean): Promise<readonly Table[] | undefined> {
+async function openFile(file: NamedFile, opening: Opening): Promise<readonly Table[] | undefined> {
   const name = nameOf(file);
   const entries = await openIfZip(file, name);
   if (entries !== undefined)
     return await (isWorkbook(entries)
-      ? openWorkbook(entries, name, isPlanFile)
-      : openArchive(entries, name, isPlanFile));
-  const read = () => readChunks(file);
-  const delimiter = await sniffDelimiter(read(), name, isPlanFile);
-  return delimiter === undefined ? undefined : [await openCsv(read, name, delimiter)];
+      ? openWorkbook(entries, name, opening.isPlanFile)
+      : openArchive(entries, name, opening));
+  const text = await openText(() => readChunks(file), name, opening);
+  return text.delimiter === undefined ? undefined : [await openCsv(text, text.delimiter)];
 }
 
 /** Returns the warnings about tables whose rows have been read. */
@@ -112,7 +124,7 @@ async function openWorkbook(
 async function openArchive(
   entries: readonly ZipEntry[],
   archive: string,
-  isPlanFile: boolean,
+  opening: Opening,
 ): Promise<Table[]> {
   const tables: Table[] = [];
   for (const entry of entries) {
@@ -120,11 +132,11 @@ async function openArchive(
     const name = `${archive}/${entry.path}`;
     if (kind === 'archive')
       throw new ExplainedError(`${archive} contains another archive, ${entry.path}. Unpack it first.`);
-    if (kind === 'workbook') tables.push(...(await openInnerWorkbook(entry, name, isPlanFile)));
+    if (kind === 'workbook') tables.push(...(await openInnerWorkbook(entry, name, opening.isPlanFile)));
     else if (kind === 'csv') {
       await verifyEntry(entry);
-      const delimiter = await sniffDelimiter(entry.read(), name, isPlanFile);
-      tables.push(await openCsv(entry.read, name, delimiter ?? ','));
+      const text = await openText(entry.read, name, opening);
+      tables.push(await openCsv(text, text.delimiter ?? ','));
     }
   }
   if (tables.length === 0)
@@ -172,33 +184,63 @@ async function extractParts(entry: ZipEntry, name: string): Promise<ZipEntry[]> 
   return (await openIfZip(bytes, name)) ?? [];
 }
 
-async function openCsv(read: () => Chunks, name: string, delimiter: string): Promise<Table> {
+/** A file that is neither an archive nor a workbook. */
+interface TextFile {
+  readonly name: string;
+  /** Yields it in UTF-8, unless it is in an encoding that nobody has named. */
+  readonly read: () => Chunks;
+  /** Undefined if it is no table. */
+  readonly delimiter: string | undefined;
+  readonly needsUnicode: boolean;
+}
+
+async function openText(readBytes: () => Chunks, name: string, opening: Opening): Promise<TextFile> {
+  const named = opening.findEncoding?.(name);
+  const beginning = await readBeginning(nameErrors(toUtf8(readBytes(), named), name));
+  const delimiter = sniffDelimiter(beginning, name, opening.isPlanFile);
+  // This is an export. In another encoding, each character that it lacks has become a question mark, which would then
+  // replace the stored character.
+  const needsUnicode = opening.isPlanFile && /(?:^|[,;\t|])[" ]*objectId[" ]*(?:$|[,;\t|])/m.test(beginning);
+  const encoding = needsUnicode && !named?.startsWith('utf-') ? undefined : named;
+  return { name, read: () => toUtf8(readBytes(), encoding), delimiter, needsUnicode };
+}
+
+async function openCsv({ name, read, needsUnicode }: TextFile, delimiter: string): Promise<Table> {
   const end = new CsvEnd();
-  const table = await toTable(name, undefined, () => nameErrors(end.parse(read, delimiter), name));
+  const batches = () => nameErrors(end.parse(read, delimiter), name, needsUnicode);
+  const table = await toTable(name, undefined, batches);
   return { ...table, delimiter, describeCut: () => end.describeCut(name, table.beginning) };
 }
 
 /** Says which file an error is about, since an import has several. */
-async function* nameErrors<Item>(source: AsyncIterable<Item>, name: string): AsyncIterable<Item> {
+async function* nameErrors<Item>(
+  source: AsyncIterable<Item>,
+  name: string,
+  needsUnicode = false,
+): AsyncIterable<Item> {
   try {
     yield* source;
   } catch (cause) {
     if (!(cause instanceof ExplainedError)) throw cause;
-    throw new ExplainedError(`${name}: ${cause.message}`, { cause });
+    if (!(cause instanceof EncodingError)) throw new ExplainedError(`${name}: ${cause.message}`, { cause });
+    if (!needsUnicode) throw new EncodingError({ ...cause.question, file: name });
+    throw new ExplainedError(
+      `Line ${cause.question.line} of ${name} is not in UTF-8. A table with the column objectId must stay in UTF-8, because other encodings lose characters. Export it again, and in Excel, save it as "CSV UTF-8".`,
+    );
   }
 }
 
-async function sniffDelimiter(
-  source: Chunks,
-  name: string,
-  mayHaveLists: boolean,
-): Promise<string | undefined> {
+async function readBeginning(source: Chunks): Promise<string> {
   const decoder = new TextDecoder();
   let text = '';
-  for await (const chunk of nameErrors(toUtf8(source), name)) {
+  for await (const chunk of source) {
     text += decoder.decode(chunk.subarray(0, maxBeginningBytes), { stream: true });
     if (text.length >= maxBeginningBytes) break;
   }
+  return text;
+}
+
+function sniffDelimiter(text: string, name: string, mayHaveLists: boolean): string | undefined {
   if (/^\s*<(?:\?xml|!doctype|html|[\w:-]+ xmlns)/i.test(text)) {
     const kind = text.includes('cellValue') ? 'a SERFF template' : 'XML or a web page';
     const remedy = 'import the CMS Public Use Files (PUFs) or a simple table instead';

@@ -1,6 +1,6 @@
 /** The step that a census and a client list share: from a file to its rows, with the review of its columns. */
 
-import { fromWindows1252, type NamedFile, nameOf } from '../../../src/client/files/decode.ts';
+import { type NamedFile, nameOf } from '../../../src/client/files/decode.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { textOf } from '../../sheets/row.ts';
 import { explainQuotedLines } from '../../sheets/stray-quotes.ts';
@@ -25,6 +25,8 @@ export interface Corrections {
   readonly given?: readonly Correction[];
   /** Corrections saved earlier. They apply if they match the file's headers, unless `given` says otherwise. */
   readonly saved?: readonly SavedCorrections[];
+  /** The encoding of a CSV file without a byte order mark. It belongs to one file, so it is never saved. */
+  readonly encoding?: string | undefined;
 }
 
 export interface OpenCensus {
@@ -52,11 +54,10 @@ export async function openCensus(
   source: NamedFile,
   purpose: Purpose,
   day: string,
-  { given = [], saved = [] }: Corrections,
+  { given = [], saved = [], encoding }: Corrections,
 ): Promise<OpenCensus> {
   const file = nameOf(source);
-  const converted = await fromWindows1252(source);
-  const found = (await openTables(converted ?? source)) ?? [];
+  const found = (await openTables(source, () => encoding)) ?? [];
   const beginnings = found.flatMap(({ beginning }) => beginning.map((cells) => cells.map(textOf)));
   const remembered = beginnings.flatMap((texts) => findSaved(saved, texts)?.corrections ?? []);
   const corrections = mergeCorrections(remembered, given);
@@ -95,9 +96,6 @@ export async function openCensus(
   require(['birth', 'age'], people);
 
   const notes = [
-    ...(converted
-      ? [`${file} is not in UTF-8, so it is read as Windows-1252. Check names with accents.`]
-      : []),
     ...found
       .filter((table) => table.beginning.length > 1 && !tables.some((each) => each.table === table))
       .map(

@@ -327,9 +327,13 @@ test('the review shows each reading and who is left out, but no Social Security 
   ]);
 });
 
-test('reads a file that Excel saved in Windows-1252', async () => {
+test('reads a file that Excel saved in Windows-1252 only if that encoding is named', async () => {
   const file = new File([Buffer.from('Name,Age,Title\nJos\xe9,40,Partner\n', 'latin1')], 'c.csv');
-  expect((await readCensus(file, 'small-group', '2027-01-01')).employees[0].name).toBe('José');
+  const read = (encoding?: string) => readCensus(file, 'small-group', '2027-01-01', { encoding });
+  await expect(read()).rejects.toThrow('Line 2 of c.csv is not in UTF-8.');
+  const { employees, review } = await read('windows-1252');
+  expect(employees[0].name).toBe('José');
+  expect(review.corrections).toEqual([]);
 });
 
 test.each([

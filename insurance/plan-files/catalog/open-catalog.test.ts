@@ -117,15 +117,6 @@ test.each([
   await expect(readSheet(table, 1, size)).rejects.toThrow(limit);
 });
 
-test("a company's sheet may be in Windows-1252, but an export may not", async () => {
-  const convert = (csv: string) =>
-    convertCatalog(new File([Buffer.from(csv, 'latin1')], 'plans.csv'), { isAccepted: true });
-  const { plans, said } = await convert('ID,Name,Year,Type,Deductible\nA,Piñon,2027,PPO,500\n');
-  expect(plans).toMatchObject([{ planName: 'Piñon' }]);
-  expect(said).toEqual([expect.stringContaining('is read as Windows-1252')]);
-  await expect(convert('objectId,planName\nA,Piñon\n')).rejects.toThrow('CSV UTF-8');
-});
-
 test('a narrow sheet is read if its key is named, but not beside a sheet of plans', async () => {
   const choices = { given: [{ header: 'Plan ID', meaning: 'plan' }] };
   const listSheets = async (texts) =>

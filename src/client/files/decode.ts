@@ -1,4 +1,6 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { ExplainedError } from '../../lib/explained-error.ts';
+import { createDecoder, EncodingError, readAsUtf16, readFirstWord, saveAsUtf8 } from './encoding-question.ts';
 import { splitMembers } from './gzip-members.ts';
 
 export type Chunks = AsyncIterable<Uint8Array>;
@@ -40,22 +42,26 @@ const others: readonly (readonly [beginning: string, name: string])[] = [
 ];
 
 /**
- * Yields the text of a file in UTF-8, whether it was saved in UTF-8 or UTF-16, and compressed with gzip or not. Nothing
- * marks other encodings, such as Latin-1, so their bytes are yielded as they are: they are not valid UTF-8. A byte order
- * mark of UTF-8 is kept.
+ * Yields the text of a file as UTF-8, and unpacks gzip. The file's encoding is that of its byte order mark, or else
+ * `encoding`, and is never guessed. UTF-8 is passed on as it is, with any mark, so that a reader of JSON can refuse a
+ * single line. Other readers check it with `requireUtf8`.
  *
  * @throws {ExplainedError} if the file is not text
  */
-export async function* toUtf8(source: Chunks): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* toUtf8(
+  source: Chunks,
+  encoding = 'utf-8',
+): AsyncGenerator<Uint8Array, void, undefined> {
   const { beginning, whole } = await peek(source, (bytes) => bytes.length >= 4);
   const hex = toHex(beginning.subarray(0, 4));
   const other = others.find(([mark]) => hex.startsWith(mark));
   if (other !== undefined) throw new ExplainedError(`The file is ${other[1]}. Save it as text in UTF-8.`);
-  if (hex.startsWith('1f8b')) yield* toUtf8(unpack(whole));
-  // JSON begins with an ASCII character, so a zero byte reveals UTF-16 even without a byte order mark.
-  else if (/^(?:fffe|(?!00)..00)/.test(hex)) yield* decode(whole, 'utf-16le');
-  else if (/^(?:feff|00(?!00))/.test(hex)) yield* decode(whole, 'utf-16be');
-  else yield* whole;
+  if (hex.startsWith('1f8b')) return yield* toUtf8(unpack(whole), encoding);
+  const decoder = createDecoder(getBOMEncoding(beginning) ?? encoding, { fatal: true });
+  // UTF-16 without a mark is valid UTF-8, but every other character is NUL.
+  if (!decoder.encoding.startsWith('utf-16') && beginning.subarray(0, 2).includes(0))
+    throw new EncodingError({ file: 'the file', line: 1, readings: readAsUtf16(beginning) });
+  yield* decoder.encoding === 'utf-8' ? whole : convert(whole, decoder);
 }
 
 /**
@@ -73,42 +79,53 @@ export async function readText(source: Chunks, maxLength = Infinity): Promise<st
   return text;
 }
 
+/** How much of the earlier chunks is kept, so that an error can show a word that began there. */
+const keptBytes = 32;
+
 /**
  * Yields the text without a byte order mark.
  *
- * @throws {ExplainedError} if the bytes are not valid UTF-8
+ * @throws {ExplainedError} with the line, if the bytes are not valid UTF-8 or have a NUL character
  */
 export async function* requireUtf8(source: Chunks): AsyncGenerator<string, void, undefined> {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  const decode = (chunk?: Uint8Array) => {
-    try {
-      return decoder.decode(chunk, { stream: chunk !== undefined });
-    } catch (cause) {
-      const hint = 'In Excel, save it as "CSV UTF-8"; in an editor, with the encoding UTF-8.';
-      throw new ExplainedError(`The file has characters that are not valid UTF-8. ${hint}`, { cause });
-    }
+  const strict = new TextDecoder('utf-8', { fatal: true });
+  // The strict decoder does not say where it failed. This one puts U+FFFD there.
+  const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
+  let line = 1;
+  let isAscii = true;
+  let kept: Uint8Array = new Uint8Array();
+  const advance = (text: string) => {
+    const isWithinCrLf = kept.at(-1) === 0x0d && text.startsWith('\n');
+    line += (text.match(/\r\n?|\n/g)?.length ?? 0) - Number(isWithinCrLf);
+    isAscii &&= !/\P{ASCII}/u.test(text);
   };
-  for await (const chunk of source) yield decode(chunk);
-  yield decode();
+  const decode = (chunk: Uint8Array, stream: boolean): string => {
+    const text = lenient.decode(chunk, { stream });
+    const valid = tryDecode(strict, chunk, stream);
+    const fault = valid === undefined ? text.indexOf('\uFFFD') : text.indexOf('\0');
+    advance(fault === -1 ? text : text.slice(0, fault));
+    if (valid === undefined)
+      // After a byte order mark or another character in UTF-8, no other encoding would read the whole file correctly.
+      throw isAscii
+        ? new EncodingError({ file: 'the file', line, readings: readFirstWord(concat(kept, chunk)) })
+        : new ExplainedError(
+            `The file is in UTF-8, except for a character in line ${line}. Type that character again, and save the file.`,
+          );
+    if (fault !== -1)
+      throw new ExplainedError(`Line ${line} has a NUL character, which is not text. Remove it.`);
+    kept = concat(kept, chunk.subarray(-keptBytes)).subarray(-keptBytes);
+    return valid;
+  };
+  for await (const chunk of source) yield decode(chunk, true);
+  yield decode(new Uint8Array(), false);
 }
 
-/** Limits a Windows-1252 file, which is converted in memory. */
-const maxWindowsBytes = 64 * 2 ** 20;
-
-/**
- * Converts a file from Windows-1252, the encoding of Excel's "CSV", to UTF-8. Returns undefined if the file is already
- * in Unicode, is binary, or is too large.
- */
-export async function fromWindows1252(file: NamedFile): Promise<NamedFile | undefined> {
-  if (file.size > maxWindowsBytes) return undefined;
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  // Workbooks, archives and UTF-16 contain zero bytes, and `efbbbf` is the byte order mark of UTF-8.
-  if (bytes.includes(0) || toHex(bytes.subarray(0, 3)) === 'efbbbf') return undefined;
+/** Returns undefined if a decoder with `fatal` refuses the bytes. */
+function tryDecode(decoder: TextDecoder, bytes: Uint8Array, stream: boolean): string | undefined {
   try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return undefined;
+    return decoder.decode(bytes, { stream });
   } catch {
-    return new File([new TextDecoder('windows-1252').decode(bytes)], nameOf(file));
+    return undefined;
   }
 }
 
@@ -166,13 +183,14 @@ async function* unpack(packed: Chunks): Chunks {
   }
 }
 
-async function* decode(source: Chunks, encoding: 'utf-16le' | 'utf-16be'): Chunks {
-  const decoder = new TextDecoder(encoding, { fatal: true });
+async function* convert(source: Chunks, decoder: TextDecoder): Chunks {
   const encoder = new TextEncoder();
-  try {
-    for await (const chunk of source) yield encoder.encode(decoder.decode(chunk, { stream: true }));
-    yield encoder.encode(decoder.decode());
-  } catch (cause) {
-    throw new ExplainedError('The file begins like UTF-16, but is not valid. Save it in UTF-8.', { cause });
-  }
+  const encode = (chunk: Uint8Array, stream: boolean): Uint8Array => {
+    const text = tryDecode(decoder, chunk, stream);
+    if (text === undefined)
+      throw new ExplainedError(`The file is not valid ${decoder.encoding.toUpperCase()}. ${saveAsUtf8}`);
+    return encoder.encode(text);
+  };
+  for await (const chunk of source) yield encode(chunk, true);
+  yield encode(new Uint8Array(), false);
 }

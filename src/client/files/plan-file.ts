@@ -20,6 +20,7 @@ export class PlanFile {
   readonly #source: Chunks;
   readonly #offset: number;
   readonly #maxBytes: number;
+  readonly #encoding: string | undefined;
   /** How much of the file has been read. */
   readBytes = 0;
   #skippedLines = 0;
@@ -30,11 +31,13 @@ export class PlanFile {
   /**
    * @param offset the `end` of the line after which to continue, in a file with the same contents
    * @param maxBytes of a line; the bytes of longer ones are dropped
+   * @param encoding of a file without a byte order mark. Default: UTF-8
    */
-  constructor(source: Chunks, offset: number, maxBytes: number) {
+  constructor(source: Chunks, offset: number, maxBytes: number, encoding?: string) {
     this.#source = source;
     this.#offset = offset;
     this.#maxBytes = maxBytes;
+    this.#encoding = encoding;
   }
 
   /**
@@ -60,7 +63,7 @@ export class PlanFile {
    */
   async *lines(): AsyncGenerator<FileLine, void, undefined> {
     const { beginning, whole } = await peek(
-      toUtf8(this.#count()),
+      toUtf8(this.#count(), this.#encoding),
       (bytes) => bytes.length >= maxBeginning || showsForm(toText(bytes)),
     );
     const text = toText(beginning);

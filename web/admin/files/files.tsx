@@ -5,6 +5,7 @@ import { listPlans, useLoaded } from '../../api.ts';
 import { useHousehold } from '../../household.ts';
 import { nameOrg } from '../../organization.ts';
 import { hasInsurance } from '../../site.ts';
+import { AskEncoding } from '../../ui/ask-encoding.tsx';
 import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
 import { ConsolePage } from '../console/page.tsx';
 import { type Catalog, loadCatalog } from '../search/catalog.ts';
@@ -14,7 +15,15 @@ import { ConfirmColumns } from './columns/confirm-columns.tsx';
 import { CompleteYear } from './complete-year.tsx';
 import { PlanLink } from './plan-parts.tsx';
 import { Review } from './review.tsx';
-import { check, chooseColumns, download, type FilesState, isSaving, useFiles } from './session.ts';
+import {
+  check,
+  chooseColumns,
+  chooseEncoding,
+  download,
+  type FilesState,
+  isSaving,
+  useFiles,
+} from './session.ts';
 import { toStatus, toTitle } from './status.ts';
 
 /** Previews and applies an import, and exports lists as workbooks that can be imported again. */
@@ -43,10 +52,10 @@ export function Files({ query }: { readonly query: Query }) {
   }, []);
   const catalog = useLoaded(loadCatalog, `${state.saved?.isComplete}`).value;
   const { files, checked, unconfirmed } = state;
-  const mayChangeColumns =
-    checked?.columns !== undefined &&
-    state.doing === undefined &&
-    (state.saved === undefined || (state.isUndone && state.saved.isComplete));
+  const isUnsaved =
+    !isSaving(state) && (state.saved === undefined || (state.isUndone && state.saved.isComplete));
+  const mayChangeColumns = checked?.columns !== undefined && state.doing === undefined && isUnsaved;
+  const encodings = isUnsaved ? [state.rules.encodings ?? [], state.encodingQuestion ?? []].flat() : [];
   return (
     <ConsolePage title={toTitle(state)} text={toStatus(state)} isLive>
       <Failure state={state} />
@@ -83,9 +92,16 @@ export function Files({ query }: { readonly query: Query }) {
           />
         </label>
       </div>
+      {encodings.map((choice) => (
+        <AskEncoding
+          key={choice.file}
+          of={choice}
+          onChoose={(encoding) => chooseEncoding(choice, encoding)}
+        />
+      ))}
       {unconfirmed !== undefined && <ConfirmColumns sheets={unconfirmed} state={state} />}
       {checked !== undefined && <Review checked={checked} state={state} />}
-      {unconfirmed === undefined && catalog !== undefined && (
+      {(unconfirmed ?? state.encodingQuestion) === undefined && catalog !== undefined && (
         <div class="file-jobs">
           <Download query={query} catalog={catalog} state={state} />
           {hasInsurance && catalog.mayHaveMarkets && <CompleteYear state={state} />}

@@ -5,6 +5,7 @@ import type { Member } from '../../../insurance/people-files/book/contact.ts';
 import type { Client } from '../../../insurance/people-files/book/read-book.ts';
 import type { Stated } from '../../../insurance/people-files/book/stated.ts';
 import { findShoppingYear } from '../../../insurance/rules/enrollment/days.ts';
+import { readChunks, readText } from '../../../src/client/files/decode.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { toId } from './id.ts';
 import { type Topic, topicNames } from './merge.ts';
@@ -258,6 +259,5 @@ export const maxCopyBytes = 20_000_000;
 /** @throws {ExplainedError} if any of the file cannot be used */
 export async function readCopy(file: Blob, now: Date): Promise<ClientList> {
   if (file.size > maxCopyBytes) throw new ExplainedError('This file is larger than 20 MB.');
-  // Decoding drops the byte order mark that some editors write.
-  return parseList(new TextDecoder().decode(await file.arrayBuffer()), now);
+  return parseList(await readText(readChunks(file)), now);
 }

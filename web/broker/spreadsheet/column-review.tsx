@@ -12,7 +12,9 @@ import {
   type Review,
   type ReviewedColumn,
 } from '../../../insurance/people-files/census/review.ts';
+import type { EncodingQuestion } from '../../../src/client/files/encoding-question.ts';
 import type { Loading } from '../../api.ts';
+import { AskEncoding } from '../../ui/ask-encoding.tsx';
 import { ColumnTable, type Correct } from '../../ui/columns/column-table.tsx';
 import { Long } from '../../ui/long.tsx';
 import { Loaded } from '../../ui/parts.tsx';
@@ -30,13 +32,28 @@ interface Props {
   readonly onChange: (source: Source) => void;
 }
 
-/** Shows how each column of a file was read, and lets the user correct it. */
-export function ColumnReview({ of, ...props }: Props & { readonly of: Loading<Read> }) {
+/** Shows how a file and each of its columns was read, and lets the user correct it. */
+export function ColumnReview({
+  of,
+  ...props
+}: Props & { readonly of: Loading<Read | { readonly encodingQuestion: EncodingQuestion }> }) {
+  const { source, onChange } = props;
   // After a failure, the last value is that of another file.
   const current = of.error === undefined ? of : { ...of, value: undefined };
+  const asked =
+    !current.isOld && current.value && 'encodingQuestion' in current.value
+      ? current.value.encodingQuestion
+      : undefined;
+  const encoding = source.encoding ?? asked;
   return (
     <div class="review screen">
-      <Loaded of={current}>{(read) => <Columns {...props} read={read} />}</Loaded>
+      {encoding && (
+        <AskEncoding
+          of={encoding}
+          onChoose={(chosen) => onChange(toSource(source.file, [], { ...encoding, chosen }))}
+        />
+      )}
+      <Loaded of={current}>{(read) => 'review' in read && <Columns {...props} read={read} />}</Loaded>
     </div>
   );
 }
@@ -48,7 +65,7 @@ function Columns({
   onChange,
 }: Props & { readonly read: Read }) {
   const correct: Correct = (...corrections) =>
-    onChange(toSource(source.file, mergeCorrections(source.corrections, corrections)));
+    onChange(toSource(source.file, mergeCorrections(source.corrections, corrections), source.encoding));
   const hasQuestions = review.columns.some(({ question }) => question);
   return (
     <section aria-labelledby="review">
@@ -63,7 +80,11 @@ function Columns({
         {(column) => <Meaning column={column} purpose={purpose} correct={correct} />}
       </ColumnTable>
       {review.corrections.length > 0 && (
-        <Remember key={source.version} review={review} onReset={() => onChange(toSource(source.file))} />
+        <Remember
+          key={source.version}
+          review={review}
+          onReset={() => onChange(toSource(source.file, [], source.encoding))}
+        />
       )}
       {leftOut.length > 0 && (
         <div class="card part">

@@ -1,8 +1,12 @@
 import { parseSaved, type SavedCorrections } from '../../../insurance/people-files/census/corrections.ts';
+import { readChunks, readText } from '../../../src/client/files/decode.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 
 /** A larger JSON file has plans, and is not read into memory. */
 const maxBytes = 2_000_000;
+
+/** Returns undefined for any other file, also one that is not in Unicode. The reader of plans says what is wrong with it. */
+const readColumns = (file: File) => readText(readChunks(file)).then(parseSaved, () => undefined);
 
 /** Separates a colleague's `columns.json` from the files with plans. */
 export async function separateColumnFiles(
@@ -12,7 +16,7 @@ export async function separateColumnFiles(
   const dropped: SavedCorrections[] = [];
   for (const file of files) {
     const mayHaveColumns = /\.json$/i.test(file.name) && file.size <= maxBytes;
-    const saved = mayHaveColumns ? parseSaved(await file.text()) : undefined;
+    const saved = mayHaveColumns ? await readColumns(file) : undefined;
     if (saved?.length) dropped.push(...saved);
     else withPlans.push(file);
   }

@@ -10,6 +10,7 @@ import { OtherLayoutError } from '../../../insurance/plan-files/catalog/detect.t
 import type { CatalogReview } from '../../../insurance/plan-files/catalog/review-types.ts';
 import type { Sheet } from '../../../insurance/sheets/sheet.ts';
 import { writeWorkbook } from '../../../insurance/sheets/write-workbook.ts';
+import { EncodingError, type EncodingQuestion } from '../../../src/client/files/encoding-question.ts';
 import { toReason } from '../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { type Connection, FilesApi, SignedOutError } from './api.ts';
@@ -42,10 +43,10 @@ export interface Spreadsheet {
 }
 
 /** A spreadsheet that cannot be used as it was read. */
-export interface Stopped {
-  readonly stop: string;
-  readonly review: Review;
-}
+export type Stopped = { readonly stop: string } & (
+  | { readonly review: Review }
+  | { readonly encodingQuestion: EncodingQuestion }
+);
 
 export type Request = {
   readonly [Name in keyof Tasks]: {
@@ -63,7 +64,9 @@ export type Response =
       readonly error?: string;
       readonly isSignedOut?: boolean;
       /** The sheets at whose columns a check has stopped. */
-      readonly unconfirmed?: readonly CatalogReview[];
+      readonly unconfirmed?: readonly CatalogReview[] | undefined;
+      /** The question at which a check has stopped. */
+      readonly encodingQuestion?: EncodingQuestion;
       /** Whether refused files could be read with one row per plan instead. */
       readonly mayBeCatalog?: boolean;
     };
@@ -76,6 +79,7 @@ let stopped = new AbortController();
 const isSaving = (name: keyof Tasks): boolean => name === 'save' || name === 'undo';
 
 function toStopped(error: unknown): Stopped {
+  if (error instanceof EncodingError) return { stop: error.message, encodingQuestion: error.question };
   if (!(error instanceof ReviewError)) throw error;
   return { stop: error.message, review: error.review };
 }
@@ -122,6 +126,10 @@ addEventListener('message', async ({ data }: MessageEvent<Request | 'stop'>) => 
   } catch (error) {
     if (error instanceof UnconfirmedError) {
       say({ unconfirmed: error.sheets });
+      return;
+    }
+    if (error instanceof EncodingError) {
+      say({ encodingQuestion: error.question, unconfirmed: undefined });
       return;
     }
     const isStale = !(await areReadable(listFiles(data)));
