@@ -75,9 +75,13 @@ export function toDesignOfYear(design: Design, year: number): Design {
 
 /** Returns the variants that an individual plan must have (45 CFR 156.420). */
 export function listVariants(design: Design): [Variant, Design][] {
+  // These levels are HSA-eligible by law.
+  const standard = /Bronze|Catastrophic/.test(design.metalLevel)
+    ? { ...design, isHsaEligible: true }
+    : design;
   const variants: [Variant, Design][] = [
-    ['00', design],
-    ['01', design],
+    ['00', standard],
+    ['01', standard],
   ];
   if (design.metalLevel === 'Catastrophic') return variants;
   const free = {

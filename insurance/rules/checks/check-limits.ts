@@ -3,6 +3,7 @@
 import { variantLabels } from '../../../src/plan/id.ts';
 import { isYes } from '../../../src/plan/kind.ts';
 import { toMoney, toPrice } from '../care/cost-sharing.ts';
+import { isExemptFromHsaRules } from '../rating/hsa-eligibility.ts';
 import { type DesignLaw, findDesignLaw } from './design-law.ts';
 import { type Fault, limitLabels } from './finding.ts';
 import { listEssentials, type Subject } from './subject.ts';
@@ -11,10 +12,7 @@ export function checkLimits(subject: Subject): Fault[] {
   const { plan, kind } = subject;
   const law = findDesignLaw(plan.planYear);
   if (law === undefined) return [];
-  const isExempt =
-    law.exemptsBronzeFromHsaRules &&
-    kind.market === 'individual' &&
-    (kind.metal === 'bronze' || kind.metal === 'catastrophic');
+  const isExempt = isExemptFromHsaRules(kind, plan.planYear);
   return [
     ...checkMaximums(subject, law),
     ...(kind.metal === 'catastrophic' ? checkCatastrophic(subject, law) : []),

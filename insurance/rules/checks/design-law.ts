@@ -16,8 +16,6 @@ export interface DesignLaw {
   };
   /** The lowest deductible and the highest out-of-pocket maximum of an HSA-eligible plan. */
   readonly hsa: { readonly source: string; readonly deductible: number; readonly maximum: number };
-  /** Whether individual bronze and catastrophic plans are HSA-eligible whatever their design (26 USC 223(c)(2)(H)). */
-  readonly exemptsBronzeFromHsaRules: boolean;
   readonly valueMargins: ValueMargins;
 }
 
@@ -41,31 +39,26 @@ export const designLaw: Readonly<Record<number, DesignLaw>> = {
   2023: {
     maximums: { source: guidance(2023), standard: 9100, silver73: 7250, silver87And94: 3000 },
     hsa: { source: 'Rev. Proc. 2022-24', deductible: 1500, maximum: 7500 },
-    exemptsBronzeFromHsaRules: false,
     valueMargins: narrow,
   },
   2024: {
     maximums: { source: guidance(2024), standard: 9450, silver73: 7550, silver87And94: 3150 },
     hsa: { source: 'Rev. Proc. 2023-23', deductible: 1600, maximum: 8050 },
-    exemptsBronzeFromHsaRules: false,
     valueMargins: narrow,
   },
   2025: {
     maximums: { source: guidance(2025), standard: 9200, silver73: 7350, silver87And94: 3050 },
     hsa: { source: 'Rev. Proc. 2024-25', deductible: 1650, maximum: 8300 },
-    exemptsBronzeFromHsaRules: false,
     valueMargins: narrow,
   },
   2026: {
     maximums: { source: '90 FR 27074', standard: 10600, silver73: 8450, silver87And94: 3500 },
     hsa: { source: 'Rev. Proc. 2025-19', deductible: 1700, maximum: 8500 },
-    exemptsBronzeFromHsaRules: true,
     valueMargins: wide,
   },
   2027: {
     maximums: { source: guidance(2027), standard: 12000, silver73: 9600, silver87And94: 4000, bronze: 15600 },
     hsa: { source: 'Rev. Proc. 2026-24', deductible: 1750, maximum: 8700 },
-    exemptsBronzeFromHsaRules: true,
     valueMargins: wide,
   },
 };

@@ -5,6 +5,7 @@ import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
 import { takeShare } from '../money.ts';
 import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
 import { type Household, toHousehold, toTobaccoFreeHousehold } from '../rating/household.ts';
+import { withHsaOfExchange } from '../rating/hsa-eligibility.ts';
 import { type Market, oncePerMarket } from '../rating/market.ts';
 import type { Place } from '../rating/premium.ts';
 import type { PlanCard, RateCard } from '../rating/rate-card.ts';
@@ -139,5 +140,8 @@ function chooseCards(
       other === undefined ? -1 : rank(card) - rank(other) || (objectId < other.plan.objectId ? -1 : 1);
     if (order < 0) chosen.set(kind.standardId, card);
   }
-  return [...chosen.values()];
+  return [...chosen.values()].map((card) => {
+    const plan = withHsaOfExchange(card.plan, cards);
+    return plan === card.plan ? card : { ...card, plan };
+  });
 }

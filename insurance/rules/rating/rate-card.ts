@@ -5,6 +5,7 @@
 import { nameIssuer } from '../../../src/plan/id.ts';
 import { findKind, isYes, type PlanKind } from '../../../src/plan/kind.ts';
 import type { Benefit, CostShares, Plan, Sparse } from '../../../src/plan/types.ts';
+import { isHsaEligibleByLaw } from './hsa-eligibility.ts';
 import { coversPartOf, type Rates, toRates } from './premium.ts';
 
 /** What a member pays for a service in the first network tier. In dollars, as stored. */
@@ -131,7 +132,8 @@ export function toPlanCard(plan: Plan): PlanCard {
     kind,
     isFictional: isYes(fictional),
     isEhbShareEstimated: Number(estimatedEhbShare) === plan.ehbShare,
-    isHsaEligible: hsaEligible === undefined ? undefined : isYes(hsaEligible),
+    isHsaEligible:
+      isHsaEligibleByLaw(kind, plan.planYear) || (hsaEligible === undefined ? undefined : isYes(hsaEligible)),
     needsReferral: referralRequired === undefined ? undefined : isYes(referralRequired),
     hasChildDental: plan.benefits?.length ? childDental.every(isCovered) : undefined,
     hasAdultDental: adultDental.every(isCovered),

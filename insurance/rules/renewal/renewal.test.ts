@@ -289,3 +289,13 @@ test('a current plan is its off-exchange variant if only that was sold at the ad
   const findVariant = (zipCode) => ask(toId(first), { zipCode }, { before }).previous.variant;
   expect(['77004', '77002'].map(findVariant)).toEqual(['01', '00']);
 });
+
+test('a current plan is never a variant that the household could not have had', () => {
+  const inVariant = (variant, rates = {}) =>
+    makePlan(first, 500, { variant, objectId: toId(`${first}-${variant}`), rates });
+  const elsewhere = inVariant('01', { counties: [], zipCodes: { [county]: ['77004'] } });
+  const renewFrom = (...plans) =>
+    ask(toId(first), { zipCode: '77002', income: 90_000 }, { before: makeMarket(plans, 2026) });
+  expect(renewFrom(inVariant('00'), elsewhere, inVariant('02'), inVariant('06')).previous.variant).toBe('00');
+  expect(renewFrom(elsewhere, inVariant('02')).fault).toStartWith('is not among the stored 2026 plans');
+});

@@ -22,10 +22,12 @@ import { indexCardsBy } from '../rating/card-index.ts';
 import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
 import { withoutMixing } from '../rating/fictional.ts';
 import { toHousehold } from '../rating/household.ts';
+import { withHsaOfExchange } from '../rating/hsa-eligibility.ts';
 import { type Market, oncePerMarket } from '../rating/market.ts';
 import type { PlanCard, RateCard } from '../rating/rate-card.ts';
 import { findAssistance } from '../subsidy/assistance.ts';
 import { law as currentLaw, type Law } from '../subsidy/law.ts';
+import { chooseVariant } from '../subsidy/variant.ts';
 import { findAlternatives, findSavings, type Held } from './alternatives.ts';
 import { carryOver } from './carried-over.ts';
 import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
@@ -135,7 +137,7 @@ export function renew(
       metalLevel: current.plan.metalLevel,
       variant: current.plan.kind.variant,
       planType: current.plan.planType,
-      isHsaEligible: current.plan.isHsaEligible,
+      isHsaEligible: withHsaOfExchange(current.plan, before.market.cards).isHsaEligible,
       deductible: findHouseholdLimit(current.plan, costs.size, 'deductible'),
       ...toPrices(previous, before),
       subsidy: previous && credit && toSubsidy(credit, silverVariant, undefined),
@@ -201,7 +203,7 @@ const findByObjectId = indexCardsBy(({ objectId }) => objectId);
 const findVariants = indexCardsBy(toIdOfAllVariants);
 const findByPlanId = indexCardsBy(toPlanId);
 
-/** An id without a variant means the variant that the household qualified for. */
+/** An id without a variant means the variant that the household qualified for, or else one that anybody can buy. */
 function findCurrentCard(currentPlan: string, before: Year): RateCard | undefined {
   const { request, market, place, assistance } = before;
   const [exact] = findByObjectId(market, currentPlan);
@@ -212,7 +214,12 @@ function findCurrentCard(currentPlan: string, before: Year): RateCard | undefine
       ? withOffExchange(findVariants(market, withoutVariant(currentPlan)))
       : findVariants(market, currentPlan));
   const household = toHousehold(request.people);
-  const sold = cards.filter((card) => priceCard(card, place, household) !== 'sold-elsewhere');
+  const mayHaveHad = ({ plan: { kind } }: RateCard) =>
+    exact !== undefined ||
+    ['00', '01', chooseVariant(kind, assistance.silverVariant)].includes(kind.variant ?? '01');
+  const sold = cards.filter(
+    (card) => mayHaveHad(card) && priceCard(card, place, household) !== 'sold-elsewhere',
+  );
   const exchange = chooseExchange(sold, isOff || request.exchange === 'off');
   const [chosen] = listCards({ ...request, exchange }, { ...market, cards: sold }, assistance.silverVariant);
   return chosen ?? sold[0];

@@ -5,21 +5,23 @@ import { listBenefitChanges } from './benefit-changes.ts';
 
 const visit = { code: 'primary-care', name: 'Primary care', covered: true, deductibleApplies: 'no' };
 const therapy = { code: 'physical-therapy', name: 'Physical therapy', covered: true, copay: 10 };
-const before = makePlan('old', 400, {
+const old = makePlan('old', 400, {
   linkedPlanServices: [],
-  attributes: { hsaEligible: 'Yes' },
   planCostShares: { copay: 30, deductible: 2000, familyDeductible: 4000 },
   benefits: [therapy, { ...visit, copay: 30, notes: 'See the 2026 brochure.' }],
 });
-const after = makePlan('new', 500, {
+const next = makePlan('new', 500, {
   linkedPlanServices: [],
-  attributes: { hsaEligible: 'No' },
   planCostShares: { copay: 35, deductible: 2500, familyDeductible: 5000 },
   benefits: [
     { ...therapy, freeVisits: 2 },
     { ...visit, copay: 35, notes: 'See the 2027 brochure.' },
   ],
 });
+const [before, after] = [
+  { ...old, isHsaEligible: true },
+  { ...next, isHsaEligible: false },
+];
 
 test('a renewal lists changes in what members pay for care, but not in rates, names, or remarks', () => {
   expect(listBenefitChanges(before, after, false).map(writeLine)).toEqual([

@@ -7,7 +7,17 @@ import { say, t } from '../../messages/language.ts';
 import { toLevelName } from '../../messages/levels.ts';
 import { listTerms } from '../../ui/service-terms.ts';
 
-const traits = { hsaEligible: 'HSA-eligible', referralRequired: 'Specialists need a referral' } as const;
+/** A plan, with what its quote says about an HSA. The law can overrule the plan's attribute. */
+export type Quoted = Plan & { readonly isHsaEligible?: boolean | undefined };
+
+const traits = [
+  ['HSA-eligible', ({ isHsaEligible }: Quoted) => isHsaEligible],
+  [
+    'Specialists need a referral',
+    ({ attributes: { referralRequired } = {} }: Quoted) =>
+      referralRequired === undefined ? undefined : isYes(referralRequired),
+  ],
+] as const;
 
 const limits = {
   deductible: 'Deductible',
@@ -25,8 +35,8 @@ const familyLimits = {
 } as const;
 
 /** Says what changes for members in network, limits and common services first. */
-export function listBenefitChanges(from: Plan, to: Plan, isFamily: boolean): ChangeLine[] {
-  const compare = (name: string, read: (plan: Plan) => string | undefined): ChangeLine[] => {
+export function listBenefitChanges(from: Quoted, to: Quoted, isFamily: boolean): ChangeLine[] {
+  const compare = (name: string, read: (plan: Quoted) => string | undefined): ChangeLine[] => {
     const [was = t('Not listed'), is = t('Not listed')] = [read(from), read(to)];
     return was === is ? [] : [{ name, from: was, to: is }];
   };
@@ -35,11 +45,9 @@ export function listBenefitChanges(from: Plan, to: Plan, isFamily: boolean): Cha
   return [
     ...compare(t('Metal level'), ({ metalLevel }) => metalLevel && toLevelName(metalLevel)),
     ...compare(t('Plan type'), ({ planType }) => planType),
-    ...Object.entries(traits)
-      .filter(([key]) => [from, to].every(({ attributes }) => attributes?.[key] !== undefined))
-      .flatMap(([key, name]) =>
-        compare(t(name), ({ attributes }) => (isYes(attributes?.[key]) ? t('Yes') : t('No'))),
-      ),
+    ...traits
+      .filter(([, read]) => read(from) !== undefined && read(to) !== undefined)
+      .flatMap(([name, read]) => compare(t(name), (plan) => (read(plan) ? t('Yes') : t('No')))),
     ...Object.entries({ ...limits, ...(isFamily && familyLimits) }).flatMap(([key, name]) =>
       compare(t(name), ({ planCostShares }) => {
         const amount = planCostShares[key as keyof typeof limits];

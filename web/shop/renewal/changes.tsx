@@ -1,14 +1,13 @@
 import { isDrugNote } from '../../../insurance/rules/drugs/notes.ts';
 import type { RenewalQuote } from '../../../insurance/rules/renewal/conclusion.ts';
 import { findKind } from '../../../src/plan/kind.ts';
-import type { Plan } from '../../../src/plan/types.ts';
 import { useLoaded } from '../../api.ts';
 import { say, t } from '../../messages/language.ts';
 import { Figures } from '../../ui/figures.tsx';
 import { ExplainedMetal } from '../../ui/glossary.tsx';
 import { Changed, Loaded } from '../../ui/parts.tsx';
 import { readShopperPlan } from '../finder/quotes.ts';
-import { listBenefitChanges } from './benefit-changes.ts';
+import { listBenefitChanges, type Quoted } from './benefit-changes.ts';
 import { listRenewalFigures } from './figures.ts';
 
 /** Both years' premiums to the cent, the benefits that differ, and what was assumed. */
@@ -22,7 +21,14 @@ export function Changes({ quote: { renewal, people, months } }: { readonly quote
       <Figures of={listRenewalFigures(renewal, months)} />
       <Loaded of={plans}>
         {([before, after]) =>
-          before && after && <BenefitChanges before={before} after={after} isFamily={isFamily} />
+          before &&
+          after && (
+            <BenefitChanges
+              before={{ ...before, isHsaEligible: renewal.previous.isHsaEligible }}
+              after={{ ...after, isHsaEligible: renewal.item?.isHsaEligible }}
+              isFamily={isFamily}
+            />
+          )
         }
       </Loaded>
       <p>
@@ -37,7 +43,11 @@ export function Changes({ quote: { renewal, people, months } }: { readonly quote
   );
 }
 
-function BenefitChanges(props: { readonly before: Plan; readonly after: Plan; readonly isFamily: boolean }) {
+function BenefitChanges(props: {
+  readonly before: Quoted;
+  readonly after: Quoted;
+  readonly isFamily: boolean;
+}) {
   const { before, after } = props;
   const lines = listBenefitChanges(before, after, props.isFamily);
   const [from, to] = [findKind(before).variant, findKind(after).variant];
