@@ -8,11 +8,12 @@ import type { PolicyQuote } from '../../insurance/rules/quote/policy.ts';
 import { findSituation, type Situation } from '../../insurance/rules/quote/situation.ts';
 import { describeSource, warnIfYearIsOver } from '../../insurance/rules/quote/source.ts';
 import type { Conclusion } from '../../insurance/rules/renewal/conclusion.ts';
+import type { OptionRule } from '../../insurance/rules/renewal/option.ts';
 import { count } from '../../src/lib/count.ts';
 import { findNow, findToday } from '../../src/lib/days.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import type { Alternative, Note, Quote, QuoteItem, QuoteRequest } from '../../src/plan/types.ts';
+import type { Note, Quote, QuoteItem, QuoteRequest } from '../../src/plan/types.ts';
 import { describeByIncome } from './by-income.ts';
 import { describeDrugs } from './drugs.ts';
 import { describePeople, describeSituation, describeStart, toPeriod } from './headline.ts';
@@ -143,7 +144,7 @@ function describePlans(
       `Premiums are monthly, and "You pay" is after the tax credit. The worst case is ${period === 'a year' ? 'a year of those payments' : `those payments ${period}`} plus the out-of-pocket maximum${items.some((item) => item.uncoveredCost) ? ', and any named care or drug that the plan does not cover' : ''}.${hasExpectedCost ? ' The expected cost and the bad year include those payments, too.' : ''}`,
     !hasExpectedCost &&
       items.some(({ drugs, yearlyCost }) => drugs && yearlyCost === undefined) &&
-      'A plan whose exact cost is unknown ranks by its worst case. To rank all plans by an estimate, add --sort expected.',
+      'A plan whose exact cost is unknown ranks by an estimate, with typical prices for the drugs. To count other care that people may need, add --sort expected.',
     leftOutTotal > 0 && `Plans left out because they cannot be priced: ${leftOutTotal}. --json names them.`,
     ...describePlanNotes([...[...(renewal?.alternatives ?? []), ...picks].map(({ item }) => item), ...items]),
     ...notes.filter((note) => !isDecisive(note)).map(({ text }) => text),
@@ -168,13 +169,14 @@ function describePlans(
 
 type Pick = NonNullable<Quote['picks']>[number];
 
-const rules: Readonly<Record<Pick['lowest'][number] | Alternative['rules'][number], string>> = {
+const rules: Readonly<Record<Pick['lowest'][number] | OptionRule, string>> = {
   yearlyCost: 'lowest yearly cost',
   netPremium: 'lowest premium',
   worstCase: 'lowest worst case',
   worstCaseNearLowestCost: 'lowest worst case within $250 of the lowest expected cost',
   expectedYearlyCost: 'lowest expected cost',
   costOfAnotherInsurer: 'lowest expected cost from another insurer',
+  costOfSameInsurer: 'lowest expected cost among the other plans of the same insurer',
   similar: 'lowest cost among similar plans',
   similarOfSameInsurer: 'lowest cost among similar plans of the same insurer',
   similarOfAnotherInsurer: 'lowest cost among similar plans of another insurer',

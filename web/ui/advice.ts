@@ -16,6 +16,7 @@ export const ruleTexts = {
   similarOfAnotherInsurer: 'Similar plan from another insurer',
   worstCaseNearLowestCost: 'Low cost, lowest worst case',
   expectedYearlyCost: 'Lowest expected cost',
+  costOfSameInsurer: 'Another plan from your insurer',
   costOfAnotherInsurer: 'Lowest cost from another insurer',
 } as const satisfies Record<string, Text>;
 

@@ -1,12 +1,13 @@
 /** What a drug probably costs in a plan, even if its price, its tier or its coverage is unknown. Amounts are in cents. */
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { isNotCovered, type Use } from '../care/care-cost.ts';
-import { shareCosts } from '../expected/price-kinds.ts';
+import { findAssumedPrice, findStatedPhases, shareCosts } from '../expected/price-kinds.ts';
 import { fromCents } from '../money.ts';
 import type { PlanCard } from '../rating/rate-card.ts';
 import { findFirstMonthCost } from './first-month.ts';
 import { type CoveredDrug, type EstimatedDrug, findService, type HouseholdDrugs } from './household-drugs.ts';
 import { applyCap, type InsulinCap } from './insulin-cap.ts';
+import { type PricedYear, priceYear } from './price-year.ts';
 import { findSecondGeneric, firstGeneric } from './second-generic.ts';
 import type { DrugKind } from './tier-kinds.ts';
 
@@ -56,6 +57,29 @@ export function toDrugUse(
 }
 
 export const isPaidByPlan = ({ isCovered, service }: DrugUse): boolean => isCovered && service !== free;
+
+/** Prices the named care, and the drugs with all that is unknown about them assumed. */
+export function estimateYear(
+  plan: PlanCard,
+  care: readonly (readonly Use[])[],
+  drugs: HouseholdDrugs,
+  cap: InsulinCap | undefined,
+): PricedYear {
+  const all = drugs.findIn(plan);
+  const guesses = new Map<CoveredDrug, Use>();
+  let { benefits } = plan;
+  for (const drug of all) {
+    const use = toDrugUse(drug, plan, drugs, cap);
+    const isPaid = isPaidByPlan(use);
+    guesses.set(
+      drug,
+      isPaid ? use : { ...use, service: 'over-the-counter', count: use.isCovered ? 0 : use.count },
+    );
+    const assumed = isPaid && !findStatedPhases(plan, use.service) && findAssumedPrice(plan)?.terms;
+    if (assumed) benefits = Object.assign(Object.create(null), benefits, { [use.service]: assumed });
+  }
+  return priceYear(benefits === plan.benefits ? plan : { ...plan, benefits }, care, all, cap, guesses);
+}
 
 /**
  * Returns each drug's share of what its person's drugs cost by themselves, so that none looks free because other care has

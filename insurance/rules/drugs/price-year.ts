@@ -13,12 +13,16 @@ export interface PricedYear {
   readonly drugCosts: readonly DrugCost[];
 }
 
-/** @param care one list for each person who enrolls, even if it is empty */
+/**
+ * @param care one list for each person who enrolls, even if it is empty
+ * @param guesses for each drug, how it is paid if its exact cost is unknown
+ */
 export function priceYear(
   plan: PlanCard,
   care: readonly (readonly Use[])[],
   drugs: readonly CoveredDrug[],
   insulinCap: InsulinCap | undefined,
+  guesses?: ReadonlyMap<CoveredDrug, Use>,
 ): PricedYear {
   const ledger = new CareLedger(plan, care.length);
   const drugCosts: DrugCost[] = [];
@@ -26,8 +30,12 @@ export function priceYear(
   for (const [enrollee, uses] of care.entries()) {
     ledger.nextPerson();
     for (const use of uses) if (!ledger.add(use)) unknownService ??= use.service;
-    for (const drug of drugs)
-      if (drug.enrollee === enrollee) drugCosts.push(addDrug(ledger, drug, plan, insulinCap));
+    for (const drug of drugs) {
+      if (drug.enrollee !== enrollee) continue;
+      const cost = addDrug(ledger, drug, plan, insulinCap);
+      const guess = typeof cost === 'number' ? undefined : guesses?.get(drug);
+      drugCosts.push(guess && ledger.hasTerms(guess.service) ? addUse(ledger, guess) : cost);
+    }
   }
   const isComplete = unknownService === undefined && drugCosts.every((cost) => typeof cost === 'number');
   return { cost: ledger.cost, isComplete, unknownService, drugCosts };
@@ -49,7 +57,12 @@ function addDrug(
   const cap = drug.isInsulin && !isNotCovered(plan, service) ? applyCap(insulinCap, service) : undefined;
   const price = drug.price ?? (cap?.cents === 0 ? 0 : ledger.findPlainCopay(service, count));
   if (price === undefined) return coverage === 'generic-listed' ? 'needs-generic-price' : 'needs-price';
+  return addUse(ledger, { service, count, price, cap });
+}
+
+/** Returns what the use has added. */
+function addUse(ledger: CareLedger, use: Use): number {
   const before = sumCareCost(ledger.cost);
-  ledger.add({ service, count, price, cap });
+  ledger.add(use);
   return sumCareCost(ledger.cost) - before;
 }

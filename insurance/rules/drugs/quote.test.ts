@@ -168,13 +168,28 @@ test('no price is needed for a preventive tier, without a deductible left, or at
   expect(askOne([[thinner, 'SPECIALTY']], after(100_000)).drugs[0].cost).toBe(0);
 });
 
-test('an unknown cost ranks by the worst case, and the filter keeps the plans that cover every drug', () => {
+test.each([
+  ['a typical price', 'SPECIALTY', undefined],
+  ['the stated price, and a tier that does not say which benefit pays', 'TIER-FOUR', 700],
+  ['the stated price, and a benefit without a price', 'NON-PREFERRED-BRAND', 700],
+])('a plan neither looks cheaper nor ranks higher for lacking a drug, with %s', (_, tier, price) => {
+  const drugs = makeDrugData({ [first]: [[statin, 'GENERIC']], [second]: [[thinner, tier]] });
+  const people = [{ age: 40, drugs: [{ rxcui: thinner, price }] }];
+  const request = { income: undefined, people, sort: 'yearlyCost' };
+  const [covering, lacking] = ask([toPlan(first), toPlan(second)], request, { drugs }).items;
+  expect([covering.planName, lacking.planName]).toEqual([second, first]);
+  expect(lacking.yearlyCost ?? lacking.estimatedYearlyCost).toBe(4800 + lacking.drugs[0].estimatedCost);
+  expect(covering.estimatedYearlyCost).toBe(4800 + covering.drugs[0].estimatedCost);
+  expect([covering.yearlyCost, covering.yearlyCostAtLeast]).toEqual([undefined, 4800]);
+});
+
+test('an unknown cost ranks by its estimate, and the filter keeps the plans that cover every drug', () => {
   const plans = [toPlan(first, 100), toPlan(second, 200), toPlan(third, 900)];
   const drugs = makeDrugData({ [second]: [[thinner, 'GENERIC']], [third]: [[statin, 'GENERIC']] });
   const people = [{ age: 40, drugs: [{ rxcui: statinBrand, price: 10 }] }];
   const list = (request) => ask(plans, { income: undefined, people, ...request }, { drugs });
   const names = ({ items }) => items.map(({ planName }) => planName);
-  expect(names(list({ sort: 'yearlyCost' }))).toEqual([second, first, third]);
+  expect(names(list({ sort: 'yearlyCost' }))).toEqual([first, second, third]);
   const { picks } = ask([plans[0]], { income: undefined, people, include: ['picks'] }, { drugs });
   expect(picks).toMatchObject([{ lowest: ['netPremium', 'worstCase'] }]);
   const covering = list({ filter: { coversDrugs: true }, include: ['facets'] });

@@ -12,11 +12,11 @@ import { kindCount, usualCoinsurance } from './table.ts';
 
 export type Design = Pick<PlanCard, 'kind' | 'limits' | 'benefits'>;
 
-const assumedPhases = new Map(
-  Object.entries(usualCoinsurance).map(([level, coinsurance]) => [
-    level,
-    findTariff({ covered: true, coinsurance, deductibleApplies: 'first' })?.phases,
-  ]),
+const assumedPrices = new Map(
+  Object.entries(usualCoinsurance).map(([level, coinsurance]) => {
+    const terms = { covered: true, coinsurance, deductibleApplies: 'first' } as const;
+    return [level, { terms, phases: findTariff(terms)?.phases }];
+  }),
 );
 
 /** Returns undefined if the plan states no price for a service that it covers. */
@@ -25,8 +25,9 @@ export function findStatedPhases({ benefits }: Design, service: string): readonl
   return terms?.covered ? findTariff(terms)?.unlimitedPhases : undefined;
 }
 
-const findAssumedPhases = ({ kind: { metal = '', variant = '01' } }: Design) =>
-  metal === 'silver' && assumedPhases.has(variant) ? assumedPhases.get(variant) : assumedPhases.get(metal);
+/** Returns what a service is taken to cost where the plan states no price. */
+export const findAssumedPrice = ({ kind: { metal = '', variant = '01' } }: Design) =>
+  metal === 'silver' && assumedPrices.has(variant) ? assumedPrices.get(variant) : assumedPrices.get(metal);
 
 /** For each kind of year: the care under one deductible, if it were paid before it is met and after, and what counts toward it. */
 const [before, after, toward] = [0, kindCount, 2 * kindCount];
@@ -41,7 +42,7 @@ export function priceKinds(
   const deductible = findLimit(plan, householdSize, 'deductible');
   const drugDeductible = findLimit(plan, householdSize, 'drugDeductible');
   const maximum = findLimit(plan, householdSize, 'outOfPocketLimit');
-  const assumed = findAssumedPhases(plan);
+  const assumed = findAssumedPrice(plan)?.phases;
   if (plan.kind.isDental || assumed === undefined || deductible === undefined || maximum === undefined)
     return undefined;
   medicalPool.fill(0);
@@ -118,7 +119,7 @@ export function shareCosts(
   const medical = { deductible: findLimit(plan, householdSize, 'deductible') ?? Infinity, counted: 0 };
   const drugs = drugDeductible === undefined ? medical : { deductible: drugDeductible, counted: 0 };
   const parts = known.map((use) => {
-    const phases = findStatedPhases(plan, use.service) ?? findAssumedPhases(plan);
+    const phases = findStatedPhases(plan, use.service) ?? findAssumedPrice(plan)?.phases;
     if (phases === undefined) return undefined;
     const terms = toUseTerms(use, known);
     oneCount[0] = use.count;

@@ -16,6 +16,15 @@ export interface YearCosts {
   readonly months?: number;
 }
 
+/** Returns the cost of a year with only the listed care and drugs; undefined if it is unknown, or too rough to name. */
+export function toListedCost(
+  item: QuoteItem,
+): { readonly amount: number; readonly isExact: boolean } | undefined {
+  if (item.yearlyCost !== undefined) return { amount: item.yearlyCost, isExact: true };
+  const amount = lacksSpecialtyDrug(item) ? undefined : roundEstimate(item.estimatedYearlyCost, item);
+  return amount === undefined ? undefined : { amount, isExact: false };
+}
+
 /** Returns undefined if the plan has no estimate, or one that rests on the unknown price of a specialty drug. */
 export function toYearCosts(item: QuoteItem): YearCosts | undefined {
   const expected = roundEstimate(item.expectedYearlyCost, item);

@@ -4,7 +4,7 @@ import type { QuotePerson, QuoteRequest } from '../../../src/plan/types.ts';
 import type { Use } from '../care/care-cost.ts';
 import { listCare, listUses } from '../care/care-years.ts';
 import { countMonths } from '../care/months.ts';
-import { toDrugUse } from '../drugs/estimate.ts';
+import { estimateYear, toDrugUse } from '../drugs/estimate.ts';
 import { type DrugData, HouseholdDrugs } from '../drugs/household-drugs.ts';
 import type { InsulinCap } from '../drugs/insulin-cap.ts';
 import { findInsulinCap } from '../drugs/insulin-law.ts';
@@ -28,6 +28,7 @@ export class HouseholdCosts {
   readonly expected: ExpectedCosts | undefined;
   readonly #care: readonly (readonly Use[])[];
   readonly #years = new Map<PlanCard, PricedYear>();
+  readonly #estimatedYears = new Map<PlanCard, PricedYear>();
   readonly #estimates = new Map<PlanCard, Estimate | undefined>();
 
   constructor(
@@ -60,6 +61,17 @@ export class HouseholdCosts {
       this.#years.get(plan) ?? priceYear(plan, this.#care, this.drugs.findIn(plan), this.insulinCap);
     this.#years.set(plan, year);
     return year;
+  }
+
+  /** Returns the exact year or, if only drugs leave it unknown, an estimate. Returns undefined if there is neither. */
+  completeYear(plan: PlanCard): PricedYear | undefined {
+    const exact = this.priceYear(plan);
+    if (exact.isComplete) return exact;
+    if (exact.unknownService !== undefined) return undefined;
+    const year =
+      this.#estimatedYears.get(plan) ?? estimateYear(plan, this.#care, this.drugs, this.insulinCap);
+    this.#estimatedYears.set(plan, year);
+    return year.isComplete ? year : undefined;
   }
 
   /** Returns the full price of the named care and drugs that a plan does not cover. A drug without a price has its typical one. */

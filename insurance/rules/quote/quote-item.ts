@@ -40,6 +40,7 @@ export function toItem(
   const year = costs.priceYear(plan);
   const known = year.isComplete && hasCare ? year.cost : undefined;
   const hasLowerBound = !year.isComplete && !drugs.isEmpty;
+  const estimatedYear = hasLowerBound ? costs.completeYear(plan) : undefined;
   const estimated = drugs.isEmpty ? [] : estimateDrugs(plan, drugs, size, costs.insulinCap, months);
   const quoted = covered.map((drug, at) => drugs.describe(drug, plan, year.drugCosts[at], estimated[at]));
   const expected = describeExpectedCost(offer, costs);
@@ -67,6 +68,7 @@ export function toItem(
     yearlyCost: year.isComplete ? fromCents(findYearlyCost(offer, year, months)) : undefined,
     careCostAtLeast: hasLowerBound ? fromCents(sumCareCost(year.cost)) : undefined,
     yearlyCostAtLeast: hasLowerBound ? fromCents(findYearlyCost(offer, year, months)) : undefined,
+    estimatedYearlyCost: estimatedYear && Math.round(fromCents(findYearlyCost(offer, estimatedYear, months))),
     expectedCareCost: expected?.expectedCareCost,
     expectedYearlyCost: expected?.expectedYearlyCost,
     badYearCost: expected?.badYearCost,

@@ -25,8 +25,8 @@ const readers: Record<Sort, (offer: Offer, costs: HouseholdCosts) => number | un
   netPremium,
   premium: (offer) => offer.premium,
   yearlyCost(offer, costs) {
-    const year = costs.priceYear(offer.plan);
-    if (year.isComplete) return findYearlyCost(offer, year, costs.months);
+    const year = costs.completeYear(offer.plan);
+    if (year !== undefined) return findYearlyCost(offer, year, costs.months);
     // A covered drug never costs more than the out-of-pocket maximum.
     return costs.drugs.isEmpty ? undefined : readWorstCase(offer, costs);
   },

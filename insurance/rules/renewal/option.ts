@@ -6,7 +6,17 @@ import { isUncoveredSpecialty, toWholeWorstCase } from '../drugs/notes.ts';
 import { roundEstimate } from '../expected/notes.ts';
 import { roundToTen } from '../money.ts';
 
-export interface Option extends Pick<Alternative, 'item' | 'rules'> {
+/** `costOfSameInsurer`: the cheapest of the other plans of the household's own insurer. */
+export type OptionRule = Alternative['rules'][number] | 'costOfSameInsurer';
+
+/** In an alternative's rules, "another insurer" is another than the first alternative's, which may be the household's own. */
+const ofOwnInsurer: Partial<Record<OptionRule, OptionRule>> = {
+  similarOfAnotherInsurer: 'similarOfSameInsurer',
+  costOfAnotherInsurer: 'costOfSameInsurer',
+};
+
+export interface Option extends Pick<Alternative, 'item'> {
+  readonly rules: readonly OptionRule[];
   readonly isSimilar: boolean;
   /** Whether its metal level differs from the successor's, or else from the current plan's. */
   readonly isOtherLevel: boolean;
@@ -68,9 +78,11 @@ export function toOption(
     'out-of-network': held.planType === 'PPO' && item.planType !== 'PPO',
     hsa: held.isHsaEligible === true && !item.isHsaEligible,
   };
+  const isOwn =
+    item.issuer !== undefined && item.issuer.toLowerCase() === renewal.previous.issuer?.toLowerCase();
   return {
     item,
-    rules,
+    rules: isOwn ? rules.map((rule) => ofOwnInsurer[rule] ?? rule) : rules,
     isSimilar: rules.some((rule) => rule.startsWith('similar')),
     isOtherLevel: toMetal(item.metalLevel ?? '') !== toMetal(held.metalLevel ?? ''),
     losses: (Object.keys(losses) as Loss[]).filter((loss) => losses[loss]),

@@ -2462,7 +2462,7 @@ export interface components {
             /** @description Services whose cost sharing each item should show. */
             services?: components["schemas"]["ServiceCode"][];
             /**
-             * @description Lowest first, with unknown amounts last. With drugs, an unknown `yearlyCost` ranks by the worst case instead. Ties in `yearlyCost` and `expectedYearlyCost` go to the lower worst case. Defaults to `netPremium`.
+             * @description Lowest first, with unknown amounts last. With drugs, an unknown `yearlyCost` ranks by `estimatedYearlyCost`, or else by the worst case. Ties in `yearlyCost` and `expectedYearlyCost` go to the lower worst case. Defaults to `netPremium`.
              * @enum {string}
              */
             sort?: "netPremium" | "premium" | "yearlyCost" | "worstCase" | "deductible" | "outOfPocketLimit" | "expectedYearlyCost";
@@ -2992,6 +2992,8 @@ export interface components {
             careCostAtLeast?: components["schemas"]["Dollars"];
             /** @description The net premiums of all `months` plus `careCostAtLeast`. */
             yearlyCostAtLeast?: components["schemas"]["Dollars"];
+            /** @description Takes the place of `yearlyCost` if only the cost of a drug is unknown. Such a drug counts with the price and the benefit of its `estimate`, and in full if the plan does not cover it. In whole dollars. */
+            estimatedYearlyCost?: components["schemas"]["Dollars"];
             expectedCareCost?: components["schemas"]["ExpectedCareCost"];
             expectedYearlyCost?: components["schemas"]["ExpectedYearlyCost"];
             badYearCost?: components["schemas"]["BadYearCost"];

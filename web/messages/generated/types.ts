@@ -398,7 +398,8 @@ export interface Texts {
   "Check the insurer’s drug list": {  };
   "{name}, person {number}": { name: string | number; number: string | number };
   "Add drug prices": {  };
-  "At least {amount}": { amount: string | number };
+  "About {amount}": { amount: string | number };
+  "With only the care that you listed: about {amount} {period}": { amount: string | number; period: string | number };
   "with what is not covered": {  };
   "Drug not covered": {  };
   "We do not have this plan’s drug list.": {  };
@@ -611,7 +612,6 @@ export interface Texts {
   "A plan to start with": {  };
   "Two plans to start with": {  };
   "Three plans to start with": {  };
-  "With only the care that you listed: at least {amount} {period}": { amount: string | number; period: string | number };
   "With only the care that you listed: {amount} {period}": { amount: string | number; period: string | number };
   "The plan must approve it first": {  };
   "You must try another drug first": {  };
@@ -781,6 +781,7 @@ export interface Texts {
   "You may qualify for extra savings with a {level} plan. It has a much lower deductible and copays than other silver plans.": { level: string | number };
   "Similar plan": {  };
   "Similar plan from your insurer": {  };
+  "Another plan from your insurer": {  };
   "Similar plan from another insurer": {  };
   "Your {year} renewal": { year: string | number };
   "If you switch: {rule}": { rule: string | number };

@@ -1,4 +1,5 @@
 import { type Price, toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { toListedCost } from '../../../insurance/rules/expected/year-costs.ts';
 import { toShownId } from '../../../src/plan/id.ts';
 import type { Quote, QuoteItem } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
@@ -77,15 +78,14 @@ export function OfferCard(props: {
 }
 
 function ListedCare({ item }: { readonly item: QuoteItem }) {
-  const { yearlyCost, yearlyCostAtLeast = yearlyCost, months } = item;
-  if (yearlyCostAtLeast === undefined) return null;
-  const text =
-    yearlyCost === undefined
-      ? 'With only the care that you listed: at least {amount} {period}'
-      : 'With only the care that you listed: {amount} {period}';
+  const cost = toListedCost(item);
+  if (cost === undefined) return null;
+  const text = cost.isExact
+    ? 'With only the care that you listed: {amount} {period}'
+    : 'With only the care that you listed: about {amount} {period}';
   return (
     <p class="services">
-      <Amounts of={t(text, { amount: toDollars(yearlyCostAtLeast), period: describeTotal(months) })} />
+      <Amounts of={t(text, { amount: toDollars(cost.amount), period: describeTotal(item.months) })} />
     </p>
   );
 }

@@ -2,7 +2,7 @@
 
 import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
 import { lacksSpecialtyDrug, toWholeWorstCase } from '../../../insurance/rules/drugs/notes.ts';
-import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
+import { toListedCost, toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan, Quote, QuoteItem } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
@@ -65,27 +65,28 @@ export function noteCovered({ people }: Quote): string[] {
 function listYearFigures(item: QuoteItem, hasNamedCare: boolean): Figure[] {
   const costs = toYearCosts(item);
   const uncovered = item.uncoveredCost === undefined ? [] : [t('with what is not covered')];
-  const { yearlyCost, yearlyCostAtLeast, careCost } = item;
+  const listed = toListedCost(item);
   const named = toFigure(
     t('With your listed care'),
     'yearlyCost',
-    yearlyCost,
-    note('{amount} of it for care', careCost),
+    listed?.amount,
+    note('{amount} of it for care', item.careCost),
   );
-  const atLeast = yearlyCostAtLeast !== undefined && {
-    text: t('At least {amount}', { amount: toDollars(yearlyCostAtLeast) }),
+  const about = listed?.isExact === false && {
+    text: t('About {amount}', { amount: toDollars(listed.amount) }),
   };
   const totals = [
     toFigure(t('Expected cost'), 'expectedCost', costs?.expected),
     toFigure(t('Bad year'), 'badYear', costs?.badYear),
     toFigure(t('Worst case'), 'worstCase', toWholeWorstCase(item), uncovered),
+    ...(hasNamedCare ? [{ ...named, ...about }] : []),
   ].map((figure) =>
     lacksSpecialtyDrug(item)
       ? { ...figure, amount: undefined, text: t('Drug not covered'), notes: [] }
       : figure,
   );
   const period = item.months === undefined ? [] : [describePeriod(item.months)];
-  return (hasNamedCare ? [...totals, { ...named, ...atLeast }] : totals).map((figure) => ({
+  return totals.map((figure) => ({
     ...figure,
     notes: [...period, ...figure.notes],
   }));
