@@ -80,6 +80,7 @@ test.each([
     JSON.stringify({ "Al's": plans }),
     /"Al's".*list of plans\.$/,
   ],
+  ['its plans under their IDs', JSON.stringify({ 'P-100': plans[0] }), 'an array of plans is expected'],
   ['a second file in its archive', pack({ 'a.json': ndjson, 'b.json': ndjson }), 'such as a.json and b.json'],
   ['a damaged archive', pack({ 'a.json': ndjson }).with(60, 0x78), 'damaged or incomplete'],
 ])('JSON with %s is refused with that cause', async (_, content, message) => {

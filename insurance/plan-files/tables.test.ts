@@ -81,7 +81,7 @@ test('names what is wrong with a table', async () => {
   expect((await convert(table.replace('acupuncture', 'A B'))).said.join()).toContain(
     'code: "A B" is not in a recognized format',
   );
-  await expect(convert('id;name\n1;A\n')).rejects.toThrow('has no header with the columns');
+  await expect(convert('id;name\n1;A\n')).rejects.toThrow(/has no header with the columns.*'HEADER=plan'/);
   for (const header of ['age 0,Age 13', 'age 0,age 0']) {
     const premiums = `plan,planYear,ratingArea,${header}\nP-100,2026,1,300,400\n`;
     await expect(convertFiles({ 'premiums.csv': premiums })).rejects.toThrow('premiums.csv has the column "');

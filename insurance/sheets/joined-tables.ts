@@ -23,10 +23,16 @@ export function hasMostNames(texts: readonly string[], header: readonly string[]
   return names.filter((name) => found.has(name)).length > names.length / 2;
 }
 
-export const toSecondTableError = (place: Place): ExplainedError =>
-  new ExplainedError(
-    `${nameTable(place)} row ${place.row} has the header of a second table, which does not line up with the first. Put each table in a file or sheet of its own.`,
+/** Hidden sheets are not read. */
+export const skipExamples = 'If a sheet has only instructions or an example, hide or delete that sheet.';
+
+export function toSecondTableError(place: Place): ExplainedError {
+  const split = 'Put each table in a file or sheet of its own.';
+  const remedy = place.sheet === undefined ? split : `${skipExamples} Otherwise, ${split.toLowerCase()}`;
+  return new ExplainedError(
+    `${nameTable(place)} row ${place.row} has the header of a second table, which does not line up with the first. ${remedy}`,
   );
+}
 
 export class JoinedTables {
   readonly #header: readonly string[];

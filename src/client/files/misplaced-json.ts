@@ -27,6 +27,9 @@ export function explainWrapper(beginning: string): string | undefined {
     (step, at) => typeof step === 'string' && (step !== 'plan' || at < path.length - 1),
   );
   if (!isWrapped) return undefined;
+  const isUnderId = path.length === 1 && /\d/.test(`${path[0]}`);
+  if (isUnderId)
+    return "The file is an object with the plans under their IDs, but an array of plans is expected. Convert it, for example with jq -c '.[]'.";
   const name = JSON.stringify(path.find((step) => typeof step === 'string'));
   const filter = path.map((step) => (typeof step === 'number' ? '[]' : `.${step}`)).join('');
   // People paste the command into a shell, so it must have nothing but plain names from the file.

@@ -64,8 +64,10 @@ export function readLine(
   bytes: Uint8Array | undefined,
   terms: WriteTerms,
 ): WholeLine | { readonly brief: BriefLine } {
-  if (bytes === undefined)
-    return { refused: problem('body-too-large', { detail: `The line exceeds ${terms.maxBytes} bytes.` }) };
+  if (bytes === undefined) {
+    const detail = `The line exceeds ${terms.maxBytes} bytes, the limit for one plan. If it is an object with several plans, such as under their IDs, write one plan on each line. A file can also have an array of plans.`;
+    return { refused: problem('body-too-large', { detail }) };
+  }
   const parsed = parseJson(bytes, jsonMessages);
   if ('detail' in parsed) return { refused: problem('malformed-body', { detail: parsed.detail }) };
   const { value } = parsed;
