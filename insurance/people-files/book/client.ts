@@ -70,4 +70,6 @@ export interface Client {
   readonly coverageEnds?: string | undefined;
   /** Each names its row and column. */
   readonly problems: readonly string[];
+  /** The problems that are about one cell, with the meaning of its column, such as `householdSize`. */
+  readonly unreadable?: readonly { readonly problem: string; readonly column: string }[];
 }

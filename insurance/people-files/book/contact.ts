@@ -3,8 +3,8 @@ import { saysNothing } from '../../sheets/cells.ts';
 import { squash } from '../../sheets/header.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { splitDates } from '../census/dates.ts';
-import { splitName } from '../census/names.ts';
 import { isStandIn, maskSecrets, mayBeSecret } from '../census/secrets.ts';
+import { splitName } from '../people/names.ts';
 
 export interface Member {
   /** The first name; empty if the file has none for this person. */
@@ -59,7 +59,9 @@ export function readContact(rows: readonly [CensusRow, ...CensusRow[]]) {
 export function readMembers(row: CensusRow, prefix: string, count: number, head: CensusRow): Member[] {
   const { cells, table } = row;
   const isOwn = count === 1 && (row === head || prefix !== '' || row.name !== head.name);
-  const name = isOwn ? cells.text(`${prefix}firstName`) || splitName(cells.text(`${prefix}name`)).first : '';
+  const name = isOwn
+    ? cells.text(`${prefix}firstName`) || splitName(cells.text(`${prefix}name`)).written
+    : '';
   const dates = splitDates(cells.text(`${prefix}birth`));
   return Array.from({ length: count }, (_, at) => {
     const [birthDate, other] = new Set(table.readDays(dates[at] ?? '', table.day));

@@ -1,13 +1,14 @@
 /** An export has a row for each policy that a client ever had. This keeps each person's current medical one. */
 import { groupBy } from '../../../src/lib/group-by.ts';
-import { independentAge } from '../../rules/rating/household.ts';
+import { adultAge, independentAge } from '../../rules/rating/household.ts';
+import { textOf } from '../../sheets/row.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { toPlain } from '../census/corrections.ts';
 import { findDeparture } from '../census/eligibility.ts';
-import { splitName } from '../census/names.ts';
 import type { LeftOut } from '../census/review.ts';
 import { readCoverage } from '../census/values.ts';
-import { splitNamesakes } from './differences.ts';
+import { comparePeople } from '../people/compare-people.ts';
+import { createPeopleIndex } from '../people/people-index.ts';
 import { findOtherBenefit, findPlanText, readTerm, type Term } from './policy-cells.ts';
 
 export interface CurrentRows {
@@ -38,8 +39,7 @@ export function findCurrentRows(sheets: CurrentRows['sheets'], currentYear: numb
   const entries = bySheet.flat();
   const leaders = new Set(entries.map(({ leader }) => leader));
   const named = entries.filter(({ row, label, birth }) => label && birth && !row.hasDependentBeside);
-  for (const namesakes of groupBy(named, ({ label }) => label).values()) {
-    const people = [...groupBy(namesakes, identify).values()].flatMap(splitNamesakes);
+  for (const people of groupBy(findPeople(named), ([first]) => first.label).values()) {
     for (const [at, own] of people.entries()) {
       const rest = dropReplaced(own.filter((each) => findReason(each) === undefined));
       // Under the client's name, two children of one age are twins.
@@ -79,8 +79,8 @@ function toEntries(rows: readonly CensusRow[], currentYear: number): Entry[] {
     const entry: Entry = {
       row,
       term,
-      label: splitName(row.name).words.join(' ') || (row.key && `#${row.key}`),
-      birth: row.table.readDays(row.cells.text('birth'), row.table.day)[0] ?? toPlain(row.birth),
+      label: row.person.name.words.join(' ') || (row.key && `#${row.key}`),
+      birth: toPlain(row.birth),
       leader: follows ? (byKey.get(row.key) ?? above) : undefined,
       isNextYear: otherBenefit === undefined && term.year?.value === currentYear + 1,
       reason,
@@ -93,12 +93,40 @@ function toEntries(rows: readonly CensusRow[], currentYear: number): Entry[] {
   });
 }
 
-/** An age tells less than a date of birth, so it needs the same home and relationship. */
-function identify({ row: { cells }, birth }: Entry): string {
+/** Only rows of one kind are compared. An age tells less than a date of birth, so it needs the same home and relationship. */
+function toKind({ row: { cells }, birth }: Entry): string {
   const isCovered = readCoverage(cells.text('coverage')) !== 'waived';
   const more = cells.isBlank('birth') ? ['zipCode', 'county', 'relationship'] : [];
   return JSON.stringify([birth, isCovered, ...more.map((column) => toPlain(cells.text(column)))]);
 }
+
+type Rows = [Entry, ...Entry[]];
+
+/** Returns the rows of each person, with those that are in doubt. `checkRepeat` asks about rows with other names. */
+function findPeople(entries: readonly Entry[]): Rows[] {
+  const people: Rows[] = [];
+  const indexes = new Map<string, ReturnType<typeof createPeopleIndex<Rows>>>();
+  for (const entry of entries) {
+    const [{ person }, kind] = [entry.row, toKind(entry)];
+    const index = indexes.get(kind) ?? createPeopleIndex<Rows>('one time');
+    indexes.set(kind, index);
+    const alike = index.find(person);
+    const known =
+      alike.find(({ verdict }) => verdict === 'same') ??
+      alike.find(({ item }) => item[0].label === entry.label);
+    if (known !== undefined) {
+      known.item.push(entry);
+      continue;
+    }
+    const own: Rows = [entry];
+    people.push(own);
+    index.add(person, own);
+  }
+  return people;
+}
+
+const areSame = (one: Entry, other: Entry): boolean =>
+  comparePeople(one.row.person, other.row.person, 'one time') === 'same';
 
 const isChild = ({ row }: Entry): boolean =>
   row.readMembers(undefined).every(({ age }) => age < independentAge);
@@ -113,7 +141,11 @@ function dropReplaced(own: readonly Entry[]): readonly Entry[] {
   if (latest === undefined) return [];
   for (const [at, entry] of own.entries()) {
     const start = toStart(entry);
-    const isEarlier = start !== '' && start < toStart(latest) && !toStart(latest).startsWith(start);
+    const isEarlier =
+      start !== '' &&
+      start < toStart(latest) &&
+      !toStart(latest).startsWith(start) &&
+      areSame(entry.leader ?? entry, latest.leader ?? latest);
     entry.reason =
       departures[at] ?? (isEarlier ? `row ${latest.row.place.row} has a later policy` : undefined);
   }
@@ -124,9 +156,15 @@ function dropReplaced(own: readonly Entry[]): readonly Entry[] {
 const incidental =
   /^(?:id|familyId|notes|phone|address|language|planYear|status|birth|name|firstName|lastName)\b/;
 
+/** Twins may differ in nothing but an ID, or a middle name in a column that is not read. So all of a child's cells count. */
 function toFacts({ row }: Entry): string {
-  const columns = [...row.table.named.keys()].filter((name) => !incidental.test(name));
-  return JSON.stringify(columns.map((name) => toPlain(row.cells.text(name))));
+  const { named, columns } = row.table;
+  const isMinor = (row.person.age ?? adultAge) < adultAge;
+  const texts = [...named.keys()]
+    .filter((name) => !incidental.test(name))
+    .map((name) => row.cells.text(name));
+  const others = row.source.cells.filter((_, at) => isMinor && columns[at]?.name !== 'birth').map(textOf);
+  return JSON.stringify([...texts, ...others].map(toPlain));
 }
 
 function dropCopies([first, ...others]: readonly Entry[], mayDrop: (copy: Entry) => boolean): void {
@@ -135,7 +173,7 @@ function dropCopies([first, ...others]: readonly Entry[], mayDrop: (copy: Entry)
     const hasDate = !other.row.cells.isBlank('birth');
     // Two rows with one name and age may be a couple, and certainly are if only one has the plan.
     if (!hasDate && other.leader === first) continue;
-    const isCertain = hasDate || other.row.readMembers(undefined).length > 1;
+    const isCertain = areSame(first, other) && (hasDate || other.row.readMembers(undefined).length > 1);
     if (isCertain && other.leader === undefined && toFacts(other) === toFacts(first) && mayDrop(other)) {
       other.reason = `the same as row ${first.row.place.row}`;
       continue;
@@ -143,7 +181,9 @@ function dropCopies([first, ...others]: readonly Entry[], mayDrop: (copy: Entry)
     const refuse = ({ row }: Entry, twin: Entry) =>
       row.refuse(
         hasDate ? 'birth' : 'age',
-        `lists a person who is also in row ${twin.row.place.row}: remove one row, or add a column "Effective date" or "Relationship"`,
+        areSame(first, other)
+          ? `lists a person who is also in row ${twin.row.place.row}: remove one row, or add a column "Effective date" or "Relationship"`
+          : `may be the person in row ${twin.row.place.row}: remove one row, or tell them apart by their phones or middle initials`,
       );
     refuse(first, other);
     refuse(other, first);

@@ -10,6 +10,8 @@ const read = (header, ...rows) =>
     2027,
   );
 
+const mayBeRow = (row: number) => expect.stringContaining(`may be the person in row ${row}`);
+
 /** The number of people in each client's quote, with a star for a remark. */
 const summarize = ({ clients }) =>
   clients
@@ -62,8 +64,8 @@ test.each([
   ['ZIP,Income', '77004,30000', '75204,30000', [2, 3]],
   ['ZIP,Income,Relationship', '77004,30000,Self', '75204,30000,Self', [2, 3]],
   ['ZIP,Income,Phone', '77004,30000,555-0101', '77004,30000,555-0102', [2, 3]],
-  ['ZIP,Income,Family ID', '77004,30000,1', '77004,51000,2', [2, 3]],
-  ['ZIP,Income,Family ID', '77004,30000,1', '77004,30000,2', [3]],
+  ['ZIP,Income,Family ID', '77004,30000,1', '77004,30000,2', [3, 2].map(mayBeRow)],
+  ['ZIP,Income,Family ID,Phone', '77004,30000,1,555-0101', '77004,30000,2,555-0101', [3]],
   ['ZIP,Income,Family ID', '77004,30000,1', '75204,51000,1', [3]],
   [
     'ZIP,Income,Phone,Address',

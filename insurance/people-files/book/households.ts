@@ -3,8 +3,8 @@ import { adultAge, independentAge } from '../../rules/rating/household.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { toPlain } from '../census/corrections.ts';
 import { type Family, findFamilies } from '../census/families.ts';
-import { splitName } from '../census/names.ts';
-import { areNamesakes, haveDifferences } from './differences.ts';
+import { comparePeople } from '../people/compare-people.ts';
+import { haveDifferences, shareContact } from './differences.ts';
 import { findPlanText } from './policy-cells.ts';
 
 /** These have one value for a whole household. */
@@ -38,38 +38,67 @@ const toLine = ({ source }: CensusRow): string => JSON.stringify(source.cells);
 /** With relationships, a list is read like a census. Without them, rows belong together by their ID or name. */
 export function findHouseholds(sheets: readonly (readonly CensusRow[])[], notes: string[]): Family[] {
   if (sheets.some(([row]) => row?.table.named.has('relationship')))
-    return findFamilies(sheets, notes, (...heads) => areOnTwoPlans(...heads) || areNamesakes(...heads));
+    return findFamilies(sheets, notes, areOnTwoPlans);
   return sheets.flatMap((rows) => groupRows(rows, notes));
 }
 
 function groupRows(rows: readonly CensusRow[], notes: string[]): Family[] {
   const households: Family[] = [];
-  const byKey = new Map<string, Family>();
+  const byKey = new Map<string, Family[]>();
   const hasRowPerPerson = !rows.some(listsSeveral);
   const keys = rows.map(({ key }) => key).filter(Boolean);
   const areLinked = new Set(keys).size < keys.length;
   let above: Family | undefined;
   for (const row of rows) {
-    const key = row.key === '' ? toPlain(row.name) : `#${row.key}`;
-    const continues = key === '' || (row.key === '' && key === toPlain(above?.row.name ?? ''));
-    const known = continues ? above : byKey.get(key);
-    if (known !== undefined && !isOtherClient(row, known.row)) {
-      checkRepeat(row, known);
-      known.dependents.push({ row, relationship: undefined });
-      above = known;
+    const key = toKey(row);
+    const continues = row.key === '' && (key === '' || key === toName(above?.row));
+    const alike = continues ? [above ?? []].flat() : (byKey.get(key) ?? []);
+    const homes = alike.filter((each) => !isOtherClient(row, each.row));
+    const [home] = homes;
+    if (home !== undefined && homes.length === 1 && belongsTo(row, home)) {
+      checkRepeat(row, home);
+      home.dependents.push({ row, relationship: undefined });
+      above = home;
       continue;
     }
-    if (known !== undefined && key !== '') checkSameName(row, known.row, notes);
-    else if (above !== undefined && hasRowPerPerson && !areLinked) checkNeighbors(row, above.row);
+    const earlier = alike.at(-1);
+    if (home !== undefined) for (const each of homes) refuseBoth(row, each.row);
+    else if (earlier !== undefined && key !== '') checkSameName(row, earlier.row, notes);
+    else if (above !== undefined && hasRowPerPerson && (!areLinked || hasPlaceholder(row)))
+      checkNeighbors(row, above.row);
     above = { row, dependents: [] };
     households.push(above);
-    byKey.set(key, above);
+    byKey.set(key, [...(byKey.get(key) ?? []).slice(-maxCompared), above]);
   }
   return households;
 }
 
+const toName = (row: CensusRow | undefined): string => row?.person.name.words.join(' ') ?? '';
+const toKey = (row: CensusRow): string => (row.key === '' ? toName(row) : `#${row.key}`);
+
+const hasPlaceholder = ({ key, cells, table }: CensusRow): boolean =>
+  key === '' && table.placeholders.has(cells.text(table.keyColumn));
+
+const shareLastName = (one: CensusRow, other: CensusRow): boolean =>
+  one.name !== '' && one.person.name.last === other.person.name.last;
+
+/**
+ * Whether a row is certainly part of the household whose ID or name it has, or which it follows without either. An
+ * adult's complete row could be a client of its own, unless it has the family's ID, or an ID and more in common.
+ */
+function belongsTo(row: CensusRow, { row: head, dependents }: Family): boolean {
+  if (!isComplete(row) || !isAdult(row)) return true;
+  if (row.key === '')
+    return (
+      ![head, ...dependents.slice(0, maxCompared).map((each) => each.row)].some(isAdult) && row.name !== ''
+    );
+  const areNamed = row.name !== '' && head.name !== '';
+  return row.table.keyColumn !== 'id' || !areNamed || shareLastName(row, head) || shareContact(row, head);
+}
+
 function checkSameName(row: CensusRow, earlier: CensusRow, notes: string[]): void {
-  if (row.birth === earlier.birth && !differ(row, earlier) && !areNamesakes(row, earlier))
+  const isRepeat = row.birth === earlier.birth && !differ(row, earlier);
+  if (isRepeat && comparePeople(row.person, earlier.person, 'one time') !== 'different')
     for (const each of [row, earlier]) refuseRepeat(each);
   else
     notes.push(
@@ -82,9 +111,9 @@ function isOtherClient(row: CensusRow, head: CensusRow): boolean {
   if (!isComplete(row) || !isComplete(head)) return false;
   if (listsSeveral(row) || listsSeveral(head)) return true;
   if (row.key !== '') return false;
-  if (row.name === '') return differ(row, head);
+  if (differ(row, head, row.name === '' ? sharedColumns : ['zipCode', 'county'])) return true;
   // A child who is listed under the client's name may have a phone, too.
-  return differ(row, head, ['zipCode', 'county']) || (isAdult(row) && areNamesakes(row, head));
+  return isAdult(row) && haveDifferences(row, head) && !shareContact(row, head);
 }
 
 /** Bounds the comparisons for each row. A larger household is refused anyway. */
@@ -108,15 +137,25 @@ function checkNeighbors(row: CensusRow, above: CensusRow): void {
   const isYoung = row
     .readMembers(undefined)
     .some(({ age }) => age < (hasFacts(row) ? adultAge : independentAge));
-  const sharesLastName = row.name !== '' && splitName(row.name).last === splitName(above.name).last;
   const areAlike =
-    (isYoung || (sharesLastName && !haveDifferences(row, above))) &&
+    (isYoung || (shareLastName(row, above) && !haveDifferences(row, above))) &&
     sharedColumns.every((column) => ['', textIn(above, column)].includes(textIn(row, column)));
-  if (row.table.named.has('familyId') || row.birth === '' || (hasFacts(row) && !areAlike)) return;
-  const column = ['name', 'lastName', 'firstName', 'id'].find((each) => row.cells.has(each)) ?? 'plan';
-  const toProblem = ({ place }: CensusRow) =>
-    `may be in one household with row ${place.row}: add a column "Family ID" or "Relationship"`;
-  row.refuse(column, toProblem(above));
+  const hasFamilyIds = row.table.named.has('familyId') && !hasPlaceholder(row);
+  if (hasFamilyIds || row.birth === '' || (hasFacts(row) && !areAlike)) return;
   // An adult of another name is more likely a client whose row is incomplete.
-  if (areAlike) above.refuse(column, toProblem(row));
+  if (areAlike) refuseBoth(row, above);
+  else refuseHousehold(row, above);
+}
+
+function refuseHousehold(row: CensusRow, other: CensusRow): void {
+  const column = ['name', 'lastName', 'firstName', 'id'].find((each) => row.cells.has(each)) ?? 'plan';
+  row.refuse(
+    column,
+    `may be in one household with row ${other.place.row}, or a separate client: say which in a column "Family ID" or "Relationship"`,
+  );
+}
+
+function refuseBoth(one: CensusRow, other: CensusRow): void {
+  refuseHousehold(one, other);
+  refuseHousehold(other, one);
 }

@@ -6,7 +6,7 @@ import { unpaidStatuses } from '../census/vocabulary/cells.ts';
 import { isOneOf, toTopic } from '../census/vocabulary/phrases.ts';
 import type { NewPolicy } from './client.ts';
 import { endsWithYear, listCells, readDates, readTerm } from './policy-cells.ts';
-import { indexPolicies, isSamePerson, listCovered } from './policy-index.ts';
+import { indexPolicies, isSameMember, listCovered } from './policy-index.ts';
 import { readIsAutomatic } from './renewal-cells.ts';
 import { findStatedNetPremium } from './stated.ts';
 import { findSharedPhones, type Policies, type Policy } from './tax-households.ts';
@@ -28,26 +28,51 @@ export function addNewPolicies(
   const sharedPhones = new Set([...findSharedPhones(current.flat()), ...findSharedPhones(arriving)]);
   const index = indexPolicies(current.flat(), sharedPhones);
   const added: Policy[] = [];
+  const doubts = new Map<Policy, readonly Policy[]>();
   const found = arriving.map((policy) => readNewPolicy(policy, planYear)).sort(byPrecedence);
   const pairs = found.flatMap((each) => {
     const { policy } = each;
-    const owners = index.findSameClient(policy);
+    const { same: owners, doubtful } = index.find(policy);
     if (owners.length > 0) return owners.map((owner) => ({ ...each, owner }));
+    doubts.set(policy, doubtful);
     index.add(policy);
     added.push(policy);
     return { ...each, owner: policy };
   });
   const byOwner = groupBy(pairs, ({ owner }) => owner);
-  const update = (policy: Policy) => withNewPolicy(policy, byOwner.get(policy) ?? []);
+  // A client whose own new policy was found leaves no doubt.
+  const open = [...doubts].flatMap(([policy, others]) =>
+    others.flatMap((other) =>
+      byOwner.has(other) ? [] : [[policy, other] as const, [other, policy] as const],
+    ),
+  );
+  const byDoubted = groupBy(open, ([policy]) => policy);
+  const update = (policy: Policy) =>
+    withDoubts(
+      withNewPolicy(policy, byOwner.get(policy) ?? []),
+      (byDoubted.get(policy) ?? []).map(([, other]) => other),
+    );
   const households = current.map(([first, ...others]): Policies => [update(first), ...others.map(update)]);
   const former: Policy[] = [];
   const endedIndex = indexPolicies(ended, sharedPhones);
   for (const policy of added.map(update)) {
-    const earlier = endedIndex.findSameClient(policy);
+    const earlier = endedIndex.find(policy).same;
     if (earlier.some((each) => isCanceledTwice(each, policy))) former.push(policy);
     else households.push([withExpiredPlan(policy, earlier, planYear)]);
   }
   return { households, former };
+}
+
+/** In doubt, nobody is taken to have enrolled, and both rows say why. */
+function withDoubts(policy: Policy, others: readonly Policy[]): Policy {
+  const { remarks = [] } = policy.client;
+  const doubts = others.map(
+    ({ client }) =>
+      `Row ${client.row} may be the same client in another plan year. Check whether they have enrolled.`,
+  );
+  return doubts.length === 0
+    ? policy
+    : { ...policy, client: { ...policy.client, remarks: [...remarks, ...doubts] } };
 }
 
 /** Unlike a terminated policy, a canceled one never took effect (45 CFR 155.430(e)). */
@@ -119,7 +144,7 @@ function withNewPolicy(policy: Policy, found: readonly Found[]): Policy {
   }
   const enrolled = found.filter(isActive).flatMap((each) => listCovered(each.policy));
   const missing = listCovered(policy).filter(
-    (person) => !enrolled.some((other) => isSamePerson(person, other)),
+    (person) => !enrolled.some((other) => isSameMember(person, other)),
   );
   const missingPeople = (isActive(first) && missing.length) || undefined;
   // No renewal moves a plan onto the exchange.

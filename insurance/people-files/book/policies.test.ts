@@ -106,7 +106,7 @@ describe('a person who is listed twice', () => {
 
   test('does not turn a child into twins when the whole household is', async () => {
     const rows = [`${al},@A`, 'Al Ash,6/1/2017,77004,50000,@A'];
-    expect(await summarize([start, ...rows, ...rows])).toEqual([has('a person who is also')]);
+    expect(await summarize([start, ...rows, ...rows])).toEqual([has('also in row 4'), has('also in row 2')]);
   });
 
   test('is not a twin', async () => {

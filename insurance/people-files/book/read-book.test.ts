@@ -111,7 +111,7 @@ test.each([
   ['Al,,,34,', 'ZIP: is empty'],
   ['Al,77004,38000,34,', 'Current plan: is empty'],
   ['Al,77004,38000,34 33,PLAN,Y', 'Tobacco: "Y" does not say who'],
-  ['Al,77004,38000,34,PLAN\nAl,77004,12000,33,PLAN', 'Income: "38000" contradicts "12000" in row 4'],
+  ['Al,77004,38000,34,PLAN\nAl,77004,12000,8,PLAN', 'Income: "38000" contradicts "12000" in row 4'],
 ])('the invalid client row %j fails without affecting other rows', async (line, problem) => {
   const found = await summarize([header, 'Bo,77009,50000,62 60,PLAN', line]);
   expect(found).toEqual(['Bo 50000 62,60', expect.stringContaining(`b.csv row 3, ${problem}`)]);

@@ -4,10 +4,11 @@ import { splitVariant } from '../../../src/plan/id.ts';
 import type { QuotePerson } from '../../../src/plan/types.ts';
 import { independentAge } from '../../rules/rating/household.ts';
 import type { CensusRow } from '../census/census-row.ts';
-import { splitName } from '../census/names.ts';
+import { isName } from '../census/census-table.ts';
+import { splitName } from '../people/names.ts';
 import type { Client, Household } from './client.ts';
 import type { Member } from './contact.ts';
-import { haveDifferences, listPhones, toStreet } from './differences.ts';
+import { haveDifferences } from './differences.ts';
 
 export interface Listed {
   readonly person: QuotePerson;
@@ -67,9 +68,9 @@ function areNeighbors(policies: Policies): boolean {
 const haveNoDifferences = (policies: Policies): boolean =>
   policies.every((one) => policies.every((other) => !haveDifferences(one.rows[0], other.rows[0])));
 
-const toLastName = ({ rows: [row] }: Policy): string => splitName(row.name).last;
-const toAddress = ({ rows: [row] }: Policy): string => toStreet(row);
-const toPhone = ({ rows: [row] }: Policy): string => listPhones(row)[0] ?? '';
+const toLastName = ({ rows: [row] }: Policy): string => row.person.name.last;
+const toAddress = ({ rows: [row] }: Policy): string => row.person.street ?? '';
+const toPhone = ({ rows: [row] }: Policy): string => row.person.phones[0] ?? '';
 
 /** Returns the phone numbers that clients with different last names have, such as the agency's own. */
 export function findSharedPhones(policies: readonly Policy[]): Set<string> {
@@ -98,7 +99,7 @@ const unlessFamilyId =
 /** From the strongest to the weakest. */
 const clues: readonly Clue[] = [
   // The policies share an ID.
-  { read: ({ rows: [row] }) => row.key, decide: () => 'join' },
+  { read: ({ rows: [row] }) => (isName(row.table.keyColumn) ? '' : row.key), decide: () => 'join' },
   // Each row lists the whole household, and says who is on its policy.
   {
     read: ({ people }) =>
@@ -194,7 +195,12 @@ function refuseAll(policies: readonly Policy[], problem: string, advice: string)
 /** A client may also be in the columns for another client's spouse or children. */
 function refuseTwiceCovered(policies: readonly Policy[]): void {
   const identify = ({ home }: Policy, { member }: Listed) =>
-    JSON.stringify([home.zipCode, home.county, member.birthDate, member.name.toLowerCase() || home.income]);
+    JSON.stringify([
+      home.zipCode,
+      home.county,
+      member.birthDate,
+      splitName(member.name).first || home.income,
+    ]);
   const heads = new Map<string, Policy>();
   for (const policy of policies) {
     const [head] = policy.people;
@@ -235,12 +241,16 @@ export function toClients(policies: Policies): Client[] {
         ...home,
         people: people.map(({ person }) => person),
       },
+      ...(own.length > 0 && { unreadable: listUnreadable(policy) }),
       problems: isAffected
         ? [`${file} row ${client.row}: shares a tax credit with row ${rows}, which has an error.`]
         : own,
     };
   });
 }
+
+const listUnreadable = ({ rows }: Policy) =>
+  rows.flatMap((row) => [...row.problemColumns].map(([problem, column]) => ({ problem, column })));
 
 function listTogether(policy: Policy, others: readonly Policy[], uncovered: readonly Listed[]): Listed[] {
   const own = policy.people.filter(isCovered);

@@ -1,16 +1,21 @@
 /** One row of a census. Only the cells that are asked for are read, so only they can be problems. */
+import { toWords } from '../../rules/care/benefits.ts';
 import { readWhole, saysNothing } from '../../sheets/cells.ts';
 import { nameTable, type Place, Row, type TableRow, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import { describe } from '../../sheets/unreadable.ts';
-import type { CensusTable } from './census-table.ts';
+import type { Person } from '../people/compare-people.ts';
+import { type CensusTable, isName } from './census-table.ts';
 import { toBase } from './columns.ts';
+import { toPlain } from './corrections.ts';
 import { readAge, splitAges, splitDates } from './dates.ts';
 import { checkMark } from './marks.ts';
+import { readPerson } from './row-person.ts';
 import { isStandIn } from './secrets.ts';
 import {
   type Relationship,
   readBenefits,
   readCoverage,
+  readLongZipCode,
   readRelationship,
   readTobacco,
   saysGone,
@@ -31,14 +36,20 @@ const plausibleAges = { self: [14, 99], spouse: [14, 99], dependent: [0, 75], cl
 /** The prefix of columns such as `Dependent DOB` and `Dependent name`, which are next to the employee's own. */
 const dependentPrefix = 'dependent.';
 
+/** Such as `Total`, `Grand total:` and `Total employees (12)`, but not a name. */
+const totals = /totals?(?:\W+(?:for\b.*|employees|clients|members|lives|payroll|count|\d+))*\W*$/i;
+
 export class CensusRow {
   /** Each names its row and column. */
   readonly problems: string[] = [];
+  /** The column of each problem that is about one cell. */
+  readonly problemColumns = new Map<string, string>();
   readonly place: Place;
   readonly table: CensusTable;
   readonly source: TableRow;
   /** Reports to `problems`. */
   readonly cells: Row;
+  #person: Person | undefined;
 
   constructor(table: CensusTable, row: TableRow) {
     this.place = row.place;
@@ -55,7 +66,9 @@ export class CensusRow {
     const { named, refused } = this.table;
     const { header = cell.column } = named.get(cell.column) ?? {};
     const isSecret = isStandIn(cell.value);
-    this.problems.push(describe({ ...cell, value: isSecret ? '' : cell.value, column: header }));
+    const problem = describe({ ...cell, value: isSecret ? '' : cell.value, column: header });
+    this.problems.push(problem);
+    this.problemColumns.set(problem, toBase(cell.column));
     if (!isSecret && isCorrectable(cell))
       refused.set(header, (refused.get(header) ?? new Set<string>()).add(cell.value));
   }
@@ -64,18 +77,32 @@ export class CensusRow {
     this.cells.unreadable(column, problem);
   }
 
+  #readId(column: string): string {
+    const text = this.cells.text(column);
+    return this.table.placeholders.has(text) ? '' : text;
+  }
+
   get id(): string {
-    const ids = [this.cells.text('id'), this.cells.text('familyId')];
-    return ids.find((text) => text !== '' && !isStandIn(text)) ?? '';
+    return (
+      [this.#readId('id'), this.#readId('familyId')].find((text) => text !== '' && !isStandIn(text)) ?? ''
+    );
   }
 
   get name(): string {
     return this.#readName('');
   }
 
-  /** The date of birth or the age, as written. */
+  /** The dates of birth or the ages, in one spelling. */
   get birth(): string {
-    return this.cells.text('birth') || this.cells.text('age');
+    return this.#readBirth('');
+  }
+
+  #readBirth(prefix: string): string {
+    const { readDays, day } = this.table;
+    const dates = splitDates(this.cells.text(`${prefix}birth`));
+    return (
+      dates.map((text) => readDays(text, day)[0] ?? toPlain(text)).join() || this.cells.text(`${prefix}age`)
+    );
   }
 
   #readName(prefix: string): string {
@@ -87,26 +114,33 @@ export class CensusRow {
   /** What links the row to its family; empty if nothing does. A spreadsheet may have made a number of it in some rows. */
   get key(): string {
     const { keyColumn } = this.table;
-    if (keyColumn === 'name' || keyColumn === 'lastName') return this.name.toLowerCase();
-    const text = this.cells.text(keyColumn) || (keyColumn === 'familyId' ? this.cells.text('id') : '');
+    if (isName(keyColumn)) return toWords(this.name).join(' ');
+    const text = this.#readId(keyColumn) || (keyColumn === 'familyId' ? this.#readId('id') : '');
     // A spreadsheet shortens different long numbers to the same `7E+09`.
     if (text.includes('E+')) return '';
     return text.toLowerCase().replace(/^0+(?=.)|\.0+$/g, '');
   }
 
-  /** Returns the name and date of birth, which tell that someone is listed twice; undefined without either. */
-  identify(relationship: Relationship): string | undefined {
-    const usesPrefix = relationship !== 'self' && this.table.hasDependentColumns;
-    const name = this.#readName(usesPrefix ? dependentPrefix : '');
-    const birth = this.cells.text(`${this.#toPrefix(relationship)}birth`);
-    return name === '' || birth === '' ? undefined : `${name} ${birth}`.toLowerCase();
+  /** The employee or the client, or whoever else the row's main columns describe. */
+  get person(): Person {
+    this.#person ??= readPerson(this, this.name, '');
+    return this.#person;
+  }
+
+  /** The dependent in this row, who may have columns of their own. */
+  get dependent(): Person {
+    return readPerson(this, this.dependentName, this.#toPrefix('dependent'));
   }
 
   /** Whether the row is a total or a remark below the table. */
   get isFooter(): boolean {
     const [first = '', ...others] = this.source.cells.map(textOf).filter((text) => text !== '');
-    if (/^(?:(?:grand|sub) ?)?totals?\b/i.test(first))
-      return this.#isAbsent('birth') && this.#isAbsent('relationship');
+    if (/^(?:(?:grand|sub) ?)?totals?\b/i.test(first)) {
+      // A total may have an average age, but neither a home nor a name such as `Total Fitness LLC`.
+      const hasHome = readLongZipCode(this.cells.text('zipCode')) !== undefined || !this.#isAbsent('county');
+      const isPerson = !this.#isAbsent('age') && (hasHome || !totals.test(first));
+      return this.#isAbsent('birth') && this.#isAbsent('relationship') && !isPerson;
+    }
     return others.length === 0 && /:|^\W+$|^(?:\S+ ){5}|^[a-z]+ .*\d/i.test(first);
   }
 
@@ -130,7 +164,10 @@ export class CensusRow {
     const differs = (column: string) =>
       !this.#isAbsent(dependentPrefix + column) &&
       this.cells.text(dependentPrefix + column) !== this.cells.text(column);
-    return this.birth !== '' && (differs('birth') || differs('age'));
+    return (
+      this.birth !== '' &&
+      ((differs('birth') && this.#readBirth(dependentPrefix) !== this.birth) || differs('age'))
+    );
   }
 
   get hasDependentBeside(): boolean {

@@ -6,6 +6,7 @@ import { NotationFinder } from '../../sheets/notation.ts';
 import { nameTable, type TableRow, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import { type Layout, recognizeLayout } from '../layouts/layout.ts';
+import { areRowNumbers, findPlaceholders } from '../people/ids.ts';
 import { type Purpose, toBase, toPerson } from './columns.ts';
 import type { Correction } from './corrections.ts';
 import { createDayReader, type DayReader, splitDates } from './dates.ts';
@@ -77,6 +78,10 @@ export interface CensusTable extends Reading {
   readonly hasAllRates: boolean;
   /** The column that links a family. */
   readonly keyColumn: string;
+  /** Whether that column has IDs, and not names or the numbers of the rows. */
+  readonly hasRealIds: boolean;
+  /** The texts in the columns of IDs that identify nobody, such as `Pending`. */
+  readonly placeholders: ReadonlySet<string>;
   readonly readDays: DayReader;
   /** The texts that could not be used so far, by header. */
   readonly refused: Map<string, Set<string>>;
@@ -143,6 +148,11 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
       toBase(name) === 'relationship' ? values.map(readRelationship) : [],
     ),
   );
+  const placeholders = new Set(
+    ['id', 'familyId'].flatMap((name) => [...findPlaceholders(named.get(name)?.values ?? [])]),
+  );
+  const namesHeads = people.has('dependent') || repeatsHeads(named, reading.purpose);
+  const keyColumn = findKeyColumn(named, placeholders, namesHeads);
   return {
     ...reading,
     table,
@@ -162,7 +172,9 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
     namesSpouses: roles.has('spouse'),
     marks: findMarks(named),
     hasAllRates: reading.purpose === 'ichra' && haveAllRates(named),
-    keyColumn: findKeyColumn(named, people.has('dependent') || repeatsHeads(named, reading.purpose)),
+    keyColumn,
+    hasRealIds: keyColumn === 'id' ? !countsRows(named.get('id')) : !isName(keyColumn),
+    placeholders,
     readDays: createDayReader(
       dates.flatMap(([, column]) => column.values.flatMap(splitDates)),
       named.get('birth')?.header ?? '',
@@ -184,11 +196,21 @@ function repeatsHeads(named: CensusTable['named'], purpose: Purpose): boolean {
   );
 }
 
+export const isName = (column: string): boolean => column === 'name' || column === 'lastName';
+
+const countsRows = (column: ReadColumn | undefined): boolean =>
+  column?.values.length === column?.texts.length &&
+  areRowNumbers(column?.values ?? [], column?.texts.length ?? 0);
+
 /** Prefers IDs that repeat. Where dependents have columns of their own, the name is the employee's. */
-function findKeyColumn(named: CensusTable['named'], namesHeads: boolean): string {
+function findKeyColumn(
+  named: CensusTable['named'],
+  placeholders: ReadonlySet<string>,
+  namesHeads: boolean,
+): string {
   const ids = ['familyId', 'ssn', 'id'].filter((name) => named.has(name));
   const repeats = (name: string) => {
-    const texts = named.get(name)?.texts.filter(Boolean) ?? [];
+    const texts = named.get(name)?.texts.filter((text) => text !== '' && !placeholders.has(text)) ?? [];
     return new Set(texts).size < texts.length;
   };
   const names = namesHeads ? ['lastName', 'name'].filter((name) => named.has(name)) : [];

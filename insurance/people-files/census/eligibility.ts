@@ -1,5 +1,6 @@
 /** Whether the person in a row is offered coverage, and takes it. A file may say so in several columns. */
 import { readYesNo } from '../../sheets/cells.ts';
+import { createPeopleIndex } from '../people/people-index.ts';
 import type { CensusRow } from './census-row.ts';
 import { type Column, toPerson } from './columns.ts';
 import { checkMark } from './marks.ts';
@@ -115,15 +116,16 @@ export function skipRepeats(rows: readonly CensusRow[], notes: string[]): readon
     ),
   );
   if (others.size === 0) return rows;
-  const identify = (row: CensusRow) =>
-    row.name + row.key === ''
-      ? undefined
-      : [row.key, row.name, row.birth, row.identify('dependent')].join().toLowerCase();
-  const listed = new Set(rows.filter((row) => !others.has(row)).map(identify));
+  const listed = createPeopleIndex<CensusRow>('one time');
+  for (const row of rows) if (!others.has(row)) listed.add(row.person, row);
+  const toDependent = ({ dependent: { name, birthDate } }: CensusRow) => `${name.words} ${birthDate}`;
   const kept = rows.filter((row) => {
-    const person = others.has(row) ? identify(row) : undefined;
-    if (person === undefined) return true;
-    return !listed.has(person) && listed.add(person);
+    if (!others.has(row)) return true;
+    const isRepeat = listed
+      .find(row.person)
+      .some(({ item }) => item.key === row.key && toDependent(item) === toDependent(row));
+    if (!isRepeat) listed.add(row.person, row);
+    return !isRepeat;
   });
   if (kept.length < rows.length)
     notes.push(

@@ -1,6 +1,10 @@
 /** Puts the dependents of a census with their employees. */
+
+import { comparePeople, type Person } from '../people/compare-people.ts';
+import { splitName } from '../people/names.ts';
+import { createPeopleIndex } from '../people/people-index.ts';
 import type { CensusRow } from './census-row.ts';
-import { splitName } from './names.ts';
+import { isName } from './census-table.ts';
 import type { Relationship } from './values.ts';
 
 interface Dependent {
@@ -27,19 +31,22 @@ const nameHead = (row: CensusRow): string => (isBook(row) ? 'client' : 'employee
 /** Bounds the comparisons of names for each dependent. */
 const maxCompared = 100;
 
+/** A census may call everyone `Employee`, so a name and an age don't show that someone is listed twice. */
+export const isIdentified = ({ name, birthDate }: Person): boolean => name.first !== '' && birthDate !== '';
+
 type MayShareKey = (one: CensusRow, other: CensusRow) => boolean;
 
 /**
  * A dependent belongs to the employee with the same key, or else to the one above.
  *
- * @param mayShareKey whether two heads of families may have the same key, or the same name and date of birth
+ * @param mayShareKey whether two heads of families may have the same key
  */
 export function findFamilies(
   sheets: readonly (readonly CensusRow[])[],
   notes: string[],
   mayShareKey: MayShareKey = () => false,
 ): Family[] {
-  const { families, byKey, dependents } = sortRows(sheets, mayShareKey);
+  const { families, byKey, sharedNames, dependents } = sortRows(sheets, mayShareKey);
   // Some files give every person an id of their own.
   const areLinked = dependents.some(({ row }) => byKey.has(row.key));
   const areAllBelow = dependents.every(({ above }) => above === families.length - 1);
@@ -48,7 +55,13 @@ export function findFamilies(
     const { row, above: at = -1 } = dependent;
     const above = families[at];
     const linked = row.key !== '' && row.key === above?.row.key ? above : byKey.get(row.key);
-    if (linked !== undefined) linked.dependents.push(dependent);
+    if (linked !== above && sharedNames.has(row.key)) {
+      row.refuse(
+        'relationship',
+        `could belong to any ${nameHead(row)} of this name: add the column "Family ID"`,
+      );
+      for (const namesake of sharedNames.get(row.key) ?? []) namesake.dependents.push(dependent);
+    } else if (linked !== undefined) linked.dependents.push(dependent);
     else if (row.key !== '' && (areLinked || !continuesId(dependent, above)))
       row.refuse(row.table.keyColumn, `is not ${isBook(row) ? 'a client' : 'an employee'} in this file`);
     else if (above === undefined) row.refuse('relationship', `has no ${nameHead(row)} above it`);
@@ -77,15 +90,25 @@ export function findFamilies(
 function sortRows(sheets: readonly (readonly CensusRow[])[], mayShareKey: MayShareKey) {
   const families: Family[] = [];
   const byKey = new Map<string, Family>();
-  const byPerson = new Map<string | undefined, Family>();
+  const people = createPeopleIndex<Family>('one time');
+  /** The heads who have one name, in a file that links its rows by name. */
+  const sharedNames = new Map<string, Family[]>();
   const dependents: Placed[] = [];
   const addEmployee = (row: CensusRow): number => {
     const family = { row, dependents: [] };
-    const [key, person] = [row.key, row.identify('self')];
-    const duplicate = byKey.get(key) ?? byPerson.get(person);
+    const { key, person } = row;
+    const withKey = byKey.get(key);
+    const isNamesake =
+      withKey &&
+      isName(row.table.keyColumn) &&
+      comparePeople(person, withKey.row.person, 'one time') === 'different';
+    if (isNamesake)
+      sharedNames.set(key, [...(sharedNames.get(key) ?? [withKey]).slice(-maxCompared), family]);
+    const duplicate =
+      (isNamesake ? undefined : withKey) ?? (isIdentified(person) ? people.find(person)[0]?.item : undefined);
     if (duplicate !== undefined && !mayShareKey(row, duplicate.row)) refuseDuplicates(row, duplicate.row);
-    if (key !== '') byKey.set(key, duplicate ?? family);
-    if (person !== undefined) byPerson.set(person, family);
+    if (key !== '') byKey.set(key, withKey ?? duplicate ?? family);
+    if (isIdentified(person)) people.add(person, family);
     return families.push(family) - 1;
   };
   for (const rows of sheets) {
@@ -111,7 +134,7 @@ function sortRows(sheets: readonly (readonly CensusRow[])[], mayShareKey: MaySha
       });
     }
   }
-  return { families, byKey, dependents };
+  return { families, byKey, sharedNames, dependents };
 }
 
 function refuseDuplicates(one: CensusRow, other: CensusRow): void {

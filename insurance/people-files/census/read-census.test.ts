@@ -48,7 +48,7 @@ describe('a date of birth', () => {
     [['31585', '122585'], '"31585" is not a full date'],
     [['2/30/1985'], '"2/30/1985"'],
     [['1/1/2029'], '"1/1/2029" is after the effective date'],
-    [['1/1/25'], '"1/1/25" makes this person 2 years old'],
+    [['1/1/1925'], '"1/1/1925" makes this person 102 years old'],
     [[''], 'is empty'],
   ])('is reported if it is ambiguous or implausible: %j', async (texts, problem) => {
     const found = await readAges(texts);

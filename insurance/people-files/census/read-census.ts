@@ -4,9 +4,11 @@ import type { NamedFile } from '../../../src/client/files/decode.ts';
 import type { GroupEmployee, GroupQuoteRequest } from '../../../src/plan/types.ts';
 import { maxEmployees } from '../../rules/group/group-faults.ts';
 import { independentAge } from '../../rules/rating/household.ts';
+import { skipExamples } from '../../sheets/joined-tables.ts';
+import { comparePeople, type Person } from '../people/compare-people.ts';
 import type { CensusRow, Member } from './census-row.ts';
 import { findDeparture, readElection, skipRepeats } from './eligibility.ts';
-import { type Family, findFamilies } from './families.ts';
+import { type Family, findFamilies, isIdentified } from './families.ts';
 import { choosePay } from './hourly.ts';
 import { readOfferCells } from './offer-cells.ts';
 import { type Corrections, type OpenCensus, openCensus } from './open-census.ts';
@@ -68,6 +70,7 @@ export async function readCensus(
     notes,
   );
   checkFamilies(opened, families);
+  checkForChildren(opened, families);
   const remarks: Remarks = { notes, leftOut: [] };
   const employees = families.map((family): CensusEmployee => {
     const { place, id, name } = family.row;
@@ -88,7 +91,26 @@ function checkFamilies({ file, stop }: OpenCensus, families: readonly Family[]):
   if (families.length > maxEmployees)
     stop(`${file} has more than 5,000 employees. Split it into several files.`);
   const sheets = new Set(families.map(({ row }) => row.place.sheet ?? row.place.file));
-  if (sheets.size > 1) stop(`${file} has employees in ${[...sheets].join(' and ')}. Keep them in one sheet.`);
+  if (sheets.size > 1)
+    stop(`${file} has employees in ${[...sheets].join(' and ')}. Keep them in one sheet. ${skipExamples}`);
+}
+
+/** Anyone younger is more likely an employee's child. */
+const workingAge = 18;
+
+/** Without relationships, every row counts as an employee. A child's row shows that some are dependents instead. */
+function checkForChildren({ file, stop }: OpenCensus, families: readonly Family[]): void {
+  const child = families.find(({ row }) => {
+    const { named, relatives, hasDependentColumns } = row.table;
+    const marksDependents =
+      Boolean(named.get('relationship')?.values.length) || hasDependentColumns || relatives.length > 0;
+    const { age = workingAge } = row.person;
+    return !marksDependents && age >= 0 && age < workingAge;
+  })?.row;
+  if (child !== undefined)
+    stop(
+      `${file} was not quoted. Row ${child.place.row} is someone of ${child.person.age}, who may be an employee's child. Correct the age, or add a column "Relationship" that says Employee, Spouse, or Child in each row.`,
+    );
 }
 
 type Outcome = Pick<CensusEmployee, 'facts' | 'leftOut'>;
@@ -165,6 +187,9 @@ interface Listed extends Omit<LeftOut, 'reason'> {
   readonly hasWaived: boolean;
 }
 
+/** Bounds the comparisons for each dependent. A larger family is refused anyway. */
+const maxCompared = 20;
+
 function readDependents({ row, dependents }: Family, isCovered: (dependent: Listed) => boolean): Member[] {
   const members: Member[] = row
     .listRelatives()
@@ -172,7 +197,7 @@ function readDependents({ row, dependents }: Family, isCovered: (dependent: List
       isCovered({ row: row.place.row, name, relationship, hasWaived }),
     )
     .flatMap(({ read }) => read());
-  const seen = new Set<string>();
+  const seen: Person[] = [];
   for (const { row: own, relationship } of dependents) {
     if (relationship === undefined) continue;
     const hasWaived = readElection(own, relationship).coverage === 'waived';
@@ -182,10 +207,12 @@ function readDependents({ row, dependents }: Family, isCovered: (dependent: List
       own.refuse('relationship', 'has a status that may end their coverage: clear it, or remove the row');
     // Twins look alike in rows that have only the employee's name.
     const isNamed = own.name !== row.name || own.table.hasDependentColumns;
-    const person = isNamed ? own.identify(relationship) : undefined;
-    if (person !== undefined && seen.has(person))
-      own.refuse('relationship', 'lists a dependent for the second time');
-    if (person !== undefined) seen.add(person);
+    const person = own.dependent;
+    if (isNamed && isIdentified(person)) {
+      if (seen.slice(-maxCompared).some((other) => comparePeople(person, other, 'one time') === 'same'))
+        own.refuse('relationship', 'lists a dependent for the second time');
+      seen.push(person);
+    }
     if (relationship === 'spouse' && members.some((each) => each.relationship === 'spouse'))
       own.refuse('relationship', `is a second spouse of the employee in row ${row.place.row}`);
     const member = own.readMember(relationship, true);
@@ -198,5 +225,5 @@ function fitsTier(dependents: readonly Member[], coverage: Coverage): boolean {
   if (coverage === 'any' || coverage === 'employee') return true;
   if (coverage === 'one') return dependents.length === 1;
   const kinds = new Set(dependents.map(({ relationship }) => relationship));
-  return kinds.size >= (coverage === 'spouse and children' ? 2 : 1);
+  return kinds.size >= (coverage === 'family' ? 2 : 1);
 }

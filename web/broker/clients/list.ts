@@ -168,6 +168,7 @@ export const readListed = fields<Listed>({
   planYear: whole,
   query: text,
   problems: each(text),
+  unreadable: optional(each(fields({ problem: text, column: text }))),
   importedOn: optional(day),
   revision: optional(whole),
 });

@@ -78,6 +78,13 @@ function findTiers(column: Evidence): Finding | undefined {
 const waivers = toTopic('waiv*, decline/declined');
 const currentPlans = toTopic('medical, health, plan, benefit*');
 
+/** A template may put instructions around `Medical Coverage`. With `date` or the like, the header is about something else. */
+const namesMedicalChoice = (header: string): boolean =>
+  topics.medical.isIn(header) && topics.choices.isIn(header) && !otherDetails.isIn(header);
+const otherDetails = toTopic(
+  'date, start, end, effective, id, number, carrier, insurer, prior, previous, other',
+);
+
 /** Finds `Waived` in any column, a blank `Plan`, and choices in words or codes that are not known. */
 function findWaivers(column: Evidence): Finding | undefined {
   const { header, values, purpose, isDescriptive } = column;
@@ -89,7 +96,7 @@ function findWaivers(column: Evidence): Finding | undefined {
   const headerAgrees = isAboutCoverage(header) && !header.includes('date');
   return {
     holds: 'choices of coverage',
-    action: askIf(hasWaiver || headerAgrees),
+    action: askIf(hasWaiver || headerAgrees || (hasChoices && namesMedicalChoice(header))),
     column: headerAgrees ? 'coverage' : undefined,
   };
 }

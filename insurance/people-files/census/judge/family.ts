@@ -1,7 +1,7 @@
 /** Finds columns that could change who belongs together. */
 import { groupBy } from '../../../../src/lib/group-by.ts';
 import { readWhole, readYesNo } from '../../../sheets/cells.ts';
-import { splitName } from '../names.ts';
+import { splitName } from '../../people/names.ts';
 import { findHiosId, readRelationship } from '../values.ts';
 import { isOneOf, toTopic } from '../vocabulary/phrases.ts';
 import * as topics from '../vocabulary/topics.ts';

@@ -33,12 +33,12 @@ export const coverages = [
   ['employee', 'ee/emp/employee/self/subscriber [only], e only, eo, ind, single, individual'],
   ['spouse', `${employeeAnd} s/sp/spouse, ${employeeAnd} [domestic] partner`],
   ['children', `${employeeAnd} [{n}] c/ch/cn/child/children`],
-  ['spouse and children', `${employeeAnd} sc/spch, ${employeeAnd} spouse [and] child/children`],
-  ['one', `${employeeAnd} 1/one`],
   [
     'family',
-    `${employeeAnd} f/fam/family/dependent/dependents, ${employeeAnd} 2/3/4/5/6/7/8/9 [ormore], fa, fam, family`,
+    `${employeeAnd} sc/spch/f/fam/family, ${employeeAnd} spouse [and] child/children, fa, fam, family`,
   ],
+  ['one', `${employeeAnd} 1/one`],
+  ['dependents', `${employeeAnd} dependent/dependents, ${employeeAnd} 2/3/4/5/6/7/8/9 [ormore]`],
   ['any', 'y, yes, true, enroll/enrolled/enrolling, elect/elected, covered, active, cobra'],
 ] as const;
 
