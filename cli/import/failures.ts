@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'no
 import { explainRefusal, type FileLine } from '../../src/client/files/file-line.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { listVariantIds } from '../../src/plan/id.ts';
-import type { FailedLine } from './exchange.ts';
+import { type FailedLine, objectOwned } from './exchange.ts';
 import { findMaxPrinted } from './max-printed.ts';
 import { parsePlan } from './read-plans.ts';
 import { placeReport } from './report-path.ts';
@@ -43,21 +43,22 @@ export class Failures {
   }
 
   /** @param number line number in the whole file */
-  add(number: number, { unsent, bytes = unsent, origin }: ImportLine, answer: Answer): void {
+  add(number: number, { bytes: sent, written: bytes = sent, origin }: ImportLine, answer: Answer): void {
     if (origin !== undefined && this.bytes <= maxReadBytes)
       this.#places.set(number, { number, bytes, origin });
     if (bytes !== undefined && !isUtf8(bytes)) this.#hasOtherEncoding = true;
-    this.#write(number, bytes === undefined ? undefined : new TextDecoder().decode(bytes), answer);
+    const isRetried = answer.problem?.type === objectOwned && sent !== bytes;
+    this.#write(number, decode(bytes), answer, isRetried ? decode(sent) : undefined);
   }
 
-  #write(number: number, text: string | undefined, { status, problem }: Answer): void {
+  #write(number: number, text: string | undefined, { status, problem }: Answer, sent?: string): void {
     if (this.#reasons.length < maxReasons)
       this.#reasons.push(
         this.#isTable && text !== undefined
           ? explainPlan(text, problem)
           : explainRefusal(this.#places.get(number) ?? { number, bytes: undefined }, explain(problem)),
       );
-    const entry = Buffer.from(`${JSON.stringify({ line: number, status, problem, text })}\n`);
+    const entry = Buffer.from(`${JSON.stringify({ line: number, status, problem, text, sent })}\n`);
     appendFileSync(this.path, entry);
     this.bytes += entry.length;
   }
@@ -98,6 +99,8 @@ export class Failures {
     for (const { line, text, ...answer } of lines) this.#write(line, text, answer);
   }
 }
+
+const decode = (bytes: Uint8Array | undefined) => bytes && new TextDecoder().decode(bytes);
 
 const readId = (line: string): string =>
   (JSON.parse(line) as { readonly delete?: string }).delete ?? parsePlan(line).plan.objectId;

@@ -115,3 +115,8 @@
     - '/PlansApi\.java: .* (create|replace)Plan\(.*Plan plan\)'
     - '^model_transaction_write\.go: .*\bPlan\b'
     - '/TransactionWrite\.java: .*\bPlan\b'
+
+- step: Leave out `--keep-edits` and `--all-variants`.
+  names:
+    - import --all-variants
+    - import --keep-edits

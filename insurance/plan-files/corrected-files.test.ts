@@ -186,7 +186,7 @@ test.each([
     ]) {
       const plans = [one, two].map((plan) => ({ ...plan, rate, ehbShare: rate / 500 }));
       const { said } = await store.import(writeMarket(plans), { subject });
-      expect(said).toEqual(['Deductible stays $950: it was edited, and the file says $900']);
+      expect(said).toEqual([`Deductible stays $950: it was edited by ${actor}, and the file says $900`]);
       const expected = await open(plans);
       expected.edit(first, raiseDeductible);
       expect(store.contents).toEqual(expected.contents);
@@ -205,7 +205,7 @@ test("a table does not undo a colleague's edit that a correction has kept", asyn
   await store.import(writeMarket([{ ...one, rate: 420 }]));
   const table = `plan,planYear,deductible,benefit\n${first},2027,900,Specialist Visit`;
   expect((await store.import({ 'table.csv': table })).said).toEqual([
-    'kept, because ann has imported or edited it',
+    'Deductible stays $950: it was edited by ann, and the file says $900',
   ]);
 });
 

@@ -118,8 +118,8 @@ export class CorrectedFiles {
       const imported = await readImportedPlan(newest, stored.revisions, rules.subject);
       if (imported === undefined) return keep(', because its history is not available yet. Try again later');
       if (imported.gap !== undefined) return keep(`, because ${imported.gap}`, 'overwrite');
-      if (imported.editor !== undefined)
-        return keep(`, because ${imported.editor} has changed it`, 'overwrite');
+      const edit = imported.edits.at(-1);
+      if (edit !== undefined) return keep(`, because ${edit.actor} has changed it`, 'overwrite');
     }
     const remarks = ['withdrawn, because it is no longer in the files'];
     return { ...common, kind: 'deleted', revision: newest.revision, notes: [], remarks };

@@ -73,7 +73,9 @@ test.each([
 test('rates that are stored with a former code get the current one from the same table', async () => {
   const store = new MemoryStore();
   await store.import(withCounties('46113,'));
-  store.edit('P', (plan) => Object.assign(plan.premiums[0], { counties: ['46113'] }));
+  store.edit('P', (plan) => Object.assign(plan.premiums[0], { counties: ['46113'] }), {
+    marks: ['imported'],
+  });
   expect((await store.import(withCounties('46113,'))).kinds).toEqual(['changed']);
   expect(store.plans.P.premiums).toMatchObject([{ counties: expect.arrayContaining(['46102']) }]);
 });

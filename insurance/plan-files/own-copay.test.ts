@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import sample from '../../test/fixtures/plan.json';
-import { convertCatalog, exportCatalog } from './catalog/catalog.fixture.ts';
+import { exportCatalog } from './catalog/catalog.fixture.ts';
 import { defaultHeader } from './catalog/review-types.ts';
 import { writeMarket } from './cms/market.fixture.ts';
 import { areSamePlans } from './decide.ts';
@@ -56,7 +56,7 @@ describe.each(layouts)('a table with $layout', ({ header, toRow, write }) => {
     const store = new MemoryStore();
     await store.import(toFiles(price));
     expect(readCopay(store)).toBeUndefined();
-    store.edit('A', setCopay(copay));
+    store.edit('A', setCopay(copay), { marks: ['clean'] });
     const { revision } = await store.open().readCurrent('a:A:2027');
     return { store, revision };
   }
@@ -130,11 +130,37 @@ describe.each(layouts)('a table with $layout', ({ header, toRow, write }) => {
       store.edit('A', raiseBoth(400), { actor });
       expect(await importFiles(store, exported, { overwrites: true })).toMatchObject({
         kinds: ['changed'],
-        reported: actor === 'me' ? [] : [{ name: 'Emergency room' }],
+        reported: actor === 'me' ? [] : [{ text: expect.stringMatching(/^Emergency room stays/) }],
       });
       expect([readCopay(store), store.plans.A.benefits[0].copay]).toEqual([undefined, 400]);
     },
   );
+
+  test.each([
+    ['was stated by hand, although it is the highest', undefined, setCopay(300)],
+    ['was a guess, but is no longer the highest', 300, setCopay(25)],
+    ['has become the highest by hand', 25, setCopay(300)],
+  ])('keeps a copay that %s, and does not report it', async (_, imported, change) => {
+    const { store } = await openStore('$300', imported);
+    store.edit('A', change, { actor: 'colleague' });
+    const copay = readCopay(store);
+    expect(await importFiles(store, toFiles('$300'))).toEqual(unchanged);
+    for (const options of [{}, { overwrites: true }]) {
+      const planName = options.overwrites ? 'Newer' : 'New';
+      expect(await importFiles(store, toFiles('$300', { planName }), options)).toEqual(changed);
+    }
+    expect(readCopay(store)).toBe(copay);
+  });
+
+  test('removes a guess that followed an edit, and reports only the edit', async () => {
+    const { store } = await openStore('$300', 300);
+    store.edit('A', raiseBoth(400), { actor: 'colleague' });
+    expect(await importFiles(store, toFiles('$300'))).toMatchObject({
+      kinds: ['changed'],
+      reported: [{ text: expect.stringMatching(/^Emergency room stays/) }],
+    });
+    expect(readCopay(store)).toBeUndefined();
+  });
 
   test('keeps a copay that a colleague has stated since the export, even if it is the highest', async () => {
     const { store, revision } = await openStore('$300', undefined);
@@ -154,8 +180,10 @@ test('a row keeps a copay that is its default, and a 0 that no import can have g
   });
   const visit = { _org: sample._org, objectId: 'visit', objectType: 'benefit', name: 'Visit', covered: true };
   const edit = async (stored, choices = {}) => {
-    const { plans } = await convertCatalog(`objectId,deductible\n${stored.objectId},750`, choices, [stored]);
-    return plans[0].planCostShares.copay;
+    const store = new MemoryStore();
+    store.write(stored.objectId, stored);
+    await store.import({ 'plans.csv': `objectId,deductible\n${stored.objectId},750` }, { choices });
+    return store.contents.plans[0].planCostShares.copay;
   };
   const priced = toPlan('own', 25, [{ ...visit, copay: 25 }]);
   const withDefault = { given: [{ header: defaultHeader, value: 'planCopay', meaning: '25' }] };
@@ -222,11 +250,12 @@ describe('CMS files', () => {
     ]);
   });
 
-  test('keep a stated copay', async () => {
-    const store = await openStore();
-    store.edit(id, setCopay(10), { actor: 'staff' });
+  test.each([10, 20])('keep a stated copay of %d', async (copay) => {
+    const store = new MemoryStore();
+    await store.import(toFiles(400));
+    store.edit(id, setCopay(copay), { actor: 'staff' });
     expect(await importFiles(store, toFiles(401))).toEqual(changed);
-    expect(readCopay(store, id)).toBe(10);
+    expect(readCopay(store, id)).toBe(copay);
   });
 });
 

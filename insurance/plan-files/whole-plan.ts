@@ -46,6 +46,7 @@ export async function settlePlan(
     if (before === undefined || after === undefined || (before === after && !settled.has(objectId))) continue;
     const follower = { objectId, label: toLabel(objectId, before), cells: [], notes: [] };
     const decision: Decision = {
+      marks: ['imported'],
       ...follower,
       ...settled.get(objectId),
       kind: 'changed',
@@ -53,7 +54,7 @@ export async function settlePlan(
       former: before,
       plan: after,
     };
-    const { reverted: _, ...unwritten } = decision;
+    const { reverted: _, marks: _marks, ...unwritten } = decision;
     settled.set(objectId, before === after ? { ...unwritten, kind: 'unchanged' } : decision);
   }
   return [...settled.values()];

@@ -24,9 +24,18 @@ interface Option {
   /** Whether it may be given several times. Its value is then a list. */
   readonly isRepeated?: true;
   readonly text: string;
+  /** The heading under which the help lists it. */
+  readonly group?: string;
 }
 
 export type Options = Readonly<Record<string, Option>>;
+
+/** Puts options under one heading of the help. */
+export function inGroup<const Named extends Options>(group: string, options: Named): Named {
+  const entries = Object.entries(options).map(([name, option]) => [name, { ...option, group }]);
+  // The entries have the same names and kinds as before.
+  return Object.fromEntries(entries) as Named;
+}
 
 export type Values<Named extends Options> = {
   readonly [Name in keyof Named]: Named[Name] extends { isRepeated: true }

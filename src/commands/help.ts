@@ -1,4 +1,5 @@
-import type { Command, Content } from './command.ts';
+import { groupBy } from '../lib/group-by.ts';
+import type { Command, Content, Options } from './command.ts';
 import { groupCommands } from './groups.ts';
 
 type Row = readonly [name: string, text: string];
@@ -10,7 +11,7 @@ export function toHelp(program: string, { name, content }: Command): string {
   const { purpose, operands = [], exitCodes, examples } = content;
   const parts = [`${program} ${name} ${toUsage(content)}`.trim(), Bun.wrapAnsi(purpose, widthColumns)];
   if (operands.length > 0) parts.push(`Arguments:\n${toColumns(operands)}`);
-  parts.push(`Options:\n${toColumns([...toOptionRows(content), ['--help', 'Show this help.']])}`);
+  parts.push(...describeOptions(content));
   if (exitCodes !== undefined) parts.push(Bun.wrapAnsi(`Exit codes: ${exitCodes}`, widthColumns));
   const lines = examples.map((example) => `  ${program} ${example}`);
   parts.push([examples.length === 1 ? 'Example:' : 'Examples:', ...lines].join('\n'));
@@ -40,13 +41,24 @@ export function toDescription({ name, summary, content }: Command) {
   return { name, summary, usage: toUsage(content), options: Object.keys(options).sort(), purpose, examples };
 }
 
+/** Returns a paragraph for each group of options. */
+function describeOptions({ options: own }: Content): string[] {
+  const options: Options = { ...own, help: { text: 'Show this help.' } };
+  const indent = findIndent(toOptionRows({ options }));
+  const groups = groupBy(Object.entries(options), ([, { group = 'Options' }]) => group);
+  return [...groups].map(([title, entries]) => {
+    const rows = toOptionRows({ options: Object.fromEntries(entries) });
+    return `${title}:\n${toColumns(rows, indent)}`;
+  });
+}
+
 function toUsage(content: Content): string {
   const operands = (content.operands ?? []).map(([operand]) => operand);
   const options = toOptionRows(content).map(([option]) => `[${option}]`);
   return content.usage ?? [...operands, ...options].join(' ');
 }
 
-function toOptionRows({ options = {} }: Content): Row[] {
+function toOptionRows({ options = {} }: Pick<Content, 'options'>): Row[] {
   return Object.entries(options).map(([name, { value, text, default: preset }]) => [
     value === undefined ? `--${name}` : `--${name} ${value}`,
     preset === undefined ? text : `${text} Default: ${preset}.`,

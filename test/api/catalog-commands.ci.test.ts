@@ -67,5 +67,5 @@ test('notes and warnings about the next version of a sheet leave the exit status
   const lacking = await importSheet('--replace');
   await call('DELETE', path.replace(':C1:', ':C2:'), { headers: { ...headers, 'if-match': '*' } });
   expect(lacking.code).toBe(0);
-  expect(lacking.errors).toMatch(/^Warning: The sheet lacks 1 stored plan .*:C1:2027\./m);
+  expect(lacking.errors).toMatch(/^Warning: The sheet lacks 1 stored plan ?.*:C1:2027\)?\./m);
 });

@@ -43,7 +43,7 @@ test('a JSON export has custom fields, and a field named state does not fool its
 
 test('a table that removes a benefit says that its fields go, too', async () => {
   await file('plans.csv').write(table);
-  const args = ['import', 'plans.csv', '--replace', '--remove-missing'];
+  const args = ['import', 'plans.csv', '--replace', '--remove-missing', '--overwrite'];
   expect((await run(...args, '--dry-run')).output).toContain('Massage, custom field copay: 3 → removed');
   expect((await run(...args)).errors).toContain(`${objectId} loses 1 custom field.`);
   expect(await read()).toMatchObject({ custom: everyKind, benefits: [{ custom: { copay: 3 } }] });
@@ -52,9 +52,9 @@ test('a table that removes a benefit says that its fields go, too', async () => 
 test('a JSON import says which fields it removes, and its undo brings them back', async () => {
   const before = await read();
   await file('plans.ndjson').write(JSON.stringify({ ...before, custom: undefined }));
-  const preview = await run('import', 'plans.ndjson', '--dry-run');
+  const preview = await run('import', 'plans.ndjson', '--dry-run', '--overwrite');
   expect(preview.output).toContain('Custom field costCenter: "0815" → removed');
-  const { errors } = await run('import', 'plans.ndjson', '--replace');
+  const { errors } = await run('import', 'plans.ndjson', '--replace', '--overwrite');
   expect(errors).toContain(`${objectId} loses ${Object.keys(everyKind).length} custom fields.`);
   const [, changeSet] = /undo (\S+)\.$/m.exec(errors);
   expect((await run('undo', changeSet)).output).toContain('To undo it, add --write.');

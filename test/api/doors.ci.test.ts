@@ -107,9 +107,8 @@ async function prepareTables(org) {
 const doors = {
   async command(org) {
     const tables = await prepareTables(org);
-    const flags = ['--overwrite', '--all-variants'];
-    const preview = await org.run(tables, ['--dry-run', ...flags]);
-    const { code, errors } = await org.run(tables, ['--replace', ...flags]);
+    const preview = await org.run(tables, ['--dry-run']);
+    const { code, errors } = await org.run(tables, ['--replace']);
     expect(preview).toMatchObject({ code, output: expect.stringContaining(' 6 changed') });
     expect(errors).toContain(' 6 replaced');
     return findNumbers(errors.match(/.* stays .*/g).join());

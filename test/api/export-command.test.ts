@@ -46,7 +46,7 @@ test('a table replaces only plans that the same account has changed', async () =
   expect((await dev(['import', file, '--replace'])).errors).toContain('1 replaced  1 unchanged');
 });
 
-test('exported JSON keeps later edits with --revisions, and warns without', async () => {
+test('exported JSON keeps later changes with --revisions, and the last of your own files wins without', async () => {
   const [safe, plain] = [join(folder, 'safe.ndjson'), join(folder, 'plain.ndjson')];
   await dev(['export', '--out', safe, '--revisions']);
   await dev(['export', '--out', plain]);
@@ -55,10 +55,8 @@ test('exported JSON keeps later edits with --revisions, and warns without', asyn
   await Bun.write(edited, (await Bun.file(safe).text()).replaceAll('"PPO"', '"EPO"'));
   expect((await dev(['import', edited, '--replace'])).errors).not.toContain('Warning');
   expect((await dev(['import', safe, '--replace'])).errors).toContain('2 failed');
-  expect((await dev(['import', plain, '--replace', '--keep-edits'])).errors).toContain('only with tables');
-  const { code, errors } = await dev(['import', plain, '--replace']);
-  expect([code, errors.match(/export --revisions|2 replaced/g)]).toEqual([
-    0,
-    ['export --revisions', '2 replaced'],
-  ]);
+  expect(await dev(['import', plain, '--replace'])).toMatchObject({
+    code: 0,
+    errors: expect.stringContaining('2 replaced'),
+  });
 });

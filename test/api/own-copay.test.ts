@@ -95,8 +95,7 @@ test('a plan table finds no difference in a guessed copay, and removes it only w
   const { importFile, read, setCopay, transact } = await open();
   const table =
     'plan,planYear,planType,validFrom,deductible,benefit,covered,copay\nA,2027,PPO,2027-01-01,500,X-ray,yes,$30';
-  await importFile(table);
-  await setCopay('A', 30);
+  await importFile(table.replace('copay', 'copay,planCopay').replace('$30', '$30,30'));
   const guessed = await read('A');
   expect(await importFile(table)).toMatchObject({ code: 0, errors: expect.stringContaining('1 unchanged') });
   expect(await importFile(table, '--dry-run')).toMatchObject({

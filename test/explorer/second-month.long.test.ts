@@ -135,29 +135,27 @@ test('the first screen counts the plans that are held up, and has their reason o
   await button('Use these columns').click();
   await heading('1 plan would be added, 29 plans are held up');
   expect(await page.getByText('Kept, because first-user has imported or edited it').count()).toBe(1);
-  expect(await warnings.textContent()).toContain('replace any edits');
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 });
-    const { y, height } = await button('Replace their values with the file’s').boundingBox();
+    const { y, height } = await button('Use the file’s values instead').boundingBox();
     const bar = await page.getByRole('region', { name: 'Apply' }).boundingBox();
     expect(y + height).toBeLessThan(Math.min(bar.y, 800));
   }
   await expectGoodView(page);
 });
 
-test('before a sheet replaces an edit, Files shows that, and warns about kept terms and what the sheet lacks', async () => {
-  await button('Replace their values with the file’s').click();
+test('before a sheet replaces an edit, Files shows that, and warns about what the sheet lacks', async () => {
+  await button('Use the file’s values instead').click();
   await heading('29 plans would change, 1 plan would be added');
   await page.getByRole('listitem').filter({ hasText: 'No charge → $20 copay' }).waitFor();
   const said = await warnings.textContent();
-  for (const words of [/replace any edits/, /after deductible/, /team/, /\bA1\b/])
-    expect(said).toMatch(words);
+  for (const words of [/team/, /Alder 1 \(/]) expect(said).toMatch(words);
   expect(await page.getByText('Nothing to check').count()).toBe(0);
   await button('Apply to 30 plans').click();
   await heading('30 plans saved');
   expect(await readPrices(2)).toEqual({
     'primary-care': '$20 copay',
-    specialist: '$45 copay after deductible',
+    specialist: '$45 copay',
     'hospital-stay': '20% coinsurance',
   });
 });

@@ -51,7 +51,7 @@ export async function importJson(org: Org) {
     return {
       plans,
       files: { 'plans.ndjson': plans.map((plan) => `${JSON.stringify(plan)}\n`).join('') },
-      options: [],
+      options: ['--overwrite'],
     };
   };
   const { plans, editedSince, code, isFinished } = await runImport(org, 'json', make, 2);

@@ -91,10 +91,10 @@ test('a plan without benefits cannot lose its copay', async () => {
   });
 });
 
-test('a new amount keeps the stored terms, and a new benefit gets none', async () => {
+test('a cell is the whole price, so it gives what a first import of it would', async () => {
   const { plan: stored } = await create({ 'benefit hospital-stay': '$200 per day after deductible' });
   const { plan } = await edit(stored, { 'benefit hospital-stay': '250', 'benefit specialist': '$40' });
-  expect(plan.benefits[0]).toMatchObject({ copay: 250, per: 'day', deductibleApplies: 'first' });
+  expect(plan.benefits[0]).toEqual((await create({ 'benefit hospital-stay': '250' })).plan.benefits[0]);
   expect(plan.benefits[1]).not.toHaveProperty('deductibleApplies');
 });
 
@@ -154,13 +154,13 @@ test('a joined key that has lost leading zeros creates no second plan', async ()
   expect(notes[0].text).toContain('there is a plan H1_014');
 });
 
-test("a row with a revision merges with a colleague's changes, and one without it waits", async () => {
+test("a row merges with a colleague's changes, with or without a revision", async () => {
   const store = new MemoryStore();
   await store.import({ 'a.csv': toTable({ ...required, planName: 'Old' }) });
   const exported = await (await exportCatalog([store.plans.P], 'csv', 1e15 + 1)).text();
   store.edit('P', (plan) => Object.assign(plan, { planName: 'Theirs', planType: 'HMO' }), { actor: 'job' });
   expect((await store.import({ 'a.csv': toTable(required) })).said).toEqual([
-    'kept, because job has imported or edited it',
+    'Plan type stays HMO: it was edited by job, and the file says PPO',
   ]);
   const { said } = await store.import({ 'a.csv': exported.replace('Old', 'Mine').replace('500', '600') });
   expect(store.plans.P).toMatchObject({

@@ -6,7 +6,7 @@ import { listMissingCopays } from '../../../src/plan/own-copay.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { american } from '../../sheets/notation.ts';
 import type { UnreadableCell } from '../../sheets/row.ts';
-import type { StatedValues } from '../stated-plan.ts';
+import type { StatedRules, StatedValues } from '../stated-plan.ts';
 import { isEmpty } from './cells.ts';
 import { type Column, setProperty } from './column.ts';
 import { findColumn, planCopay } from './columns.ts';
@@ -38,9 +38,10 @@ interface Edit {
 
 const cannotBeRemoved = 'has no value, but cannot be removed from a plan';
 
-export function editPlan(given: CatalogRow, found: Plan, removesMissing: boolean): StatedValues {
+export function editPlan(given: CatalogRow, found: Plan, rules: StatedRules): StatedValues {
+  const { removesMissing, removesGuess } = rules;
   const { sheet, row } = given;
-  const stored = statesCopay(given, found) ? found : withoutGuessedCopay(found);
+  const stored = removesGuess && !statesCopay(given, found) ? withoutGuessedCopay(found) : found;
   const edits = [...sheet.columns].flatMap(([name, column]): Edit[] => {
     const change = compareCell(sheet.cell(row, name), column, stored, sheet.notation);
     // A blank cell is no change if the stored value equals the default, which an earlier import would have filled in.

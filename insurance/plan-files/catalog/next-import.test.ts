@@ -66,14 +66,16 @@ test("an unchanged row with an unreadable cell is no conflict in a colleague's i
   ]);
 });
 
-test('one warning counts the prices that keep their stored terms', async () => {
-  const { said } = await importTwice(
-    'ID,Ded,PCP,Inpatient,ER\nA,500,20% after deductible,$300 per day,$90 after deductible\n',
-    'ID,Ded,PCP,Inpatient,ER\nA,500,$25,$350,$95 after deductible\n',
-  );
-  expect(said).toMatch(
-    /2 prices keep .* kept "per day"; benefit primary-care of a:A:2027 kept "after deductible"\./,
-  );
+test.each([
+  ['$280 after deductible', '$280'],
+  ['20% after deductible', '$50'],
+  ['$300 per day', '$350'],
+  ['$5 no deductible', '$5'],
+  ['No charge, no deductible', 'No charge'],
+])('the price "%s" becomes "%s", as a first import stores it', async (before, after) => {
+  const toSheet = (price) => `ID,Ded,PCP,OON PCP\nA,500,"${price}","${price}"\n`;
+  const { plan: expected } = await importTwice(toSheet(after), toSheet(after));
+  expect((await importTwice(toSheet(before), toSheet(after))).plan).toEqual(expected);
 });
 
 test('values without a column are reported only if the sheet adds a custom field', async () => {
@@ -84,13 +86,23 @@ test('values without a column are reported only if the sheet adds a custom field
   expect((await importTwice(first, 'ID,Ded\nA,600\n')).said).not.toContain('no column');
 });
 
-test("stored plans of the sheet's insurers are reported if it lacks them, and so is a respelled key", async () => {
+test('every stored plan that a sheet lacks is named, and so is a respelled key', async () => {
   const { said } = await importTwice(
     'ID,Carrier,Ded\nA,Elm,5\nppo-1,Elm,5\nB,Elm,5\nC,Oak,5\n',
     'ID,Carrier,Ded\nA,Elm,5\nPPO 1,Elm,5\n',
   );
-  expect(said).toMatch(/lacks 2 stored plans .*: a:B:2027; a:ppo-1:2027\./);
+  expect(said).toContain('lacks 2 stored plans of Elm: a:B:2027; a:ppo-1:2027.');
+  expect(said).toContain('lacks 1 stored plan of Oak: a:C:2027.');
   expect(said).toContain('"PPO 1" beside "ppo-1"');
+});
+
+test('a lost state is named with its first 50 plans, unless the import is limited to other states', async () => {
+  const kept = 'ID,Name,State,Ded\nA,Alder,TX,5\n';
+  const all = kept + Array.from({ length: 52 }, (_, at) => `B${10 + at},Birch,OK,5\n`).join('');
+  const { said } = await importTwice(all, kept);
+  expect(said).toContain('lacks 52 stored plans in OK: Birch (a:B10:2027); ');
+  expect(said).toMatch(/B59:2027\); and 2 more\..* add --dry-run/);
+  expect((await importTwice(all, kept, { states: new Set(['TX']) })).said).not.toContain('lacks');
 });
 
 test('if the stored plans cannot be listed, the import goes on with one warning', async () => {

@@ -40,10 +40,10 @@ function statePlan(first: CatalogRow, others: readonly CatalogRow[], org: string
     ...first.key,
     isEdit: true,
     listWarnings: (stored, edited) => listRowWarnings(first, stored, edited),
-    values(stored, removesMissing = false) {
+    values(stored, rules = {}) {
       if (cells.length > 0)
         return { plan: undefined, replaced: undefined, cells, findPlace: () => first.row.place };
-      return stored === undefined ? createPlan(first, org) : editPlan(first, stored, removesMissing);
+      return stored === undefined ? createPlan(first, org) : editPlan(first, stored, rules);
     },
   };
 }

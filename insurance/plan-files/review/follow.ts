@@ -3,6 +3,7 @@
  * with different cost sharing, each stored under its own ID.
  */
 
+import { mergePlans } from '../../../src/plan/document/merge.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import type { PlanChange } from '../../rules/checks/plan-change.ts';
 import { shareChange } from '../../rules/checks/share-change.ts';
@@ -40,9 +41,10 @@ export async function followVariants(
       if (at !== own && from !== undefined && to !== undefined && from !== to)
         after = shareChange(from, to, after);
     }
-    // Without a revision, untouched cells cannot be told from intended ones, so the variant's own cells win.
+    // Without a revision, untouched cells cannot be told from intended ones, so the variant gets only the changes for
+    // which it has no cell. Its cells are not applied again, because that would replace the edits that were kept.
     if (stated !== undefined && stated.revision === undefined && after !== variant.after)
-      after = applyFile(stated, after);
+      after = mergePlans(applyFile(stated, variant.after), applyFile(stated, after), variant.after).plan;
     return { ...variant, after: areSamePlans(before, after) ? before : after };
   });
 }

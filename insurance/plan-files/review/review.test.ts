@@ -31,6 +31,8 @@ const makeSilver = (number, rate = 400) =>
 /** Returns the revision that `openStore` gives a variant of its first plan. */
 const toRevision = (variant) => 1e15 + 1 + Number(variant);
 
+const reason = 'Imported plans.txt';
+
 function openStore(plans = makeSilver(1)) {
   const store = new MemoryStore();
   for (const plan of plans) store.write(plan.objectId, plan);
@@ -44,13 +46,14 @@ async function review(store, text, { completes = [], ...rules } = {}) {
     stored: (await store.open().readCurrent(objectId))?.plan,
     org: 'a',
   });
-  const files = text && ((await openFiles([file])) ?? openJson(file, findFault, findSupplies));
+  const files =
+    typeof text !== 'string' ? text : ((await openFiles([file])) ?? openJson(file, findFault, findSupplies));
   return await reviewFiles(files, {
     org: 'a',
     scope: 'listed',
     isConfirmed: false,
     stored: store.open(),
-    rules: { subject: 'me', overwrites: false, removesMissing: false, ...rules },
+    rules: { subject: 'me', overwrites: false, removesMissing: false, reason, ...rules },
     completes,
     onProgress() {},
   });
@@ -59,7 +62,7 @@ async function review(store, text, { completes = [], ...rules } = {}) {
 async function apply(store, text, rules) {
   const found = await review(store, text, rules);
   for (const { read } of found.writes)
-    for (const { objectId, plan } of await read()) store.write(objectId, plan);
+    for (const { objectId, plan, marks } of await read()) store.write(objectId, plan, { reason, marks });
   return found;
 }
 
@@ -131,14 +134,34 @@ describe('variants', () => {
     expect(plans[0].findings).toMatchObject([{ code: 'variants-differ', severity: 'illegal' }]);
   });
 
+  test("a change that is passed on does not replace a variant's edit", async () => {
+    const store = openStore();
+    store.edit(toId('03'), (plan) => Object.assign(plan.benefits[0], { copay: 85, text: '$85' }), {
+      actor: 'bob',
+    });
+    const rows = [
+      'plan,planYear,planName,benefit,code,copay',
+      `${toId('03')},2026,Silver 1,Specialist Visit,specialist,80`,
+    ];
+    const ofFirst = `plan,planYear,issuer,benefit\n${toId('01')},2026,Other,`;
+    const files = await openFiles([new File([rows.join('\n')], 'a.csv'), new File([ofFirst], 'b.csv')]);
+    await apply(store, files);
+    expect(store.plans[toId('03')]).toMatchObject({
+      issuer: 'Other',
+      benefits: expect.arrayContaining([expect.objectContaining({ copay: 85 })]),
+    });
+  });
+
   test("if one variant cannot be imported, none of the plan's variants is", async () => {
     const store = openStore();
-    store.edit(toId('03'), (plan) => Object.assign(plan, { issuer: 'Other' }), { actor: 'bob' });
+    store.edit(toId('03'), (plan) => Object.assign(plan.benefits[0], { copay: 85, text: '$85' }), {
+      actor: 'bob',
+    });
     const { plans, writes } = await review(store, toTable({ '01': 90, '03': 90 }, true));
     expect(writes).toEqual([]);
     expect(plans[0].notes.map(({ text }) => text)).toEqual([
       'not imported, because a plan’s variants change together or not at all',
-      'kept, because bob has changed it',
+      expect.stringMatching(/stays \$85 copay: it was changed after the export by bob/),
     ]);
   });
 });
@@ -171,7 +194,9 @@ test('an unedited workbook does not match a plan that has changed since', async 
     plans: [
       {
         notes: [
-          { text: 'Name stays Wrong: it was changed after the export, and the file still says Silver 1' },
+          {
+            text: 'Name stays Wrong: it was changed after the export by bob, and the file still says Silver 1',
+          },
         ],
       },
     ],
@@ -179,7 +204,10 @@ test('an unedited workbook does not match a plan that has changed since', async 
 });
 
 describe('edits of one’s own since the export', () => {
-  const keeping = { keepsEdits: true };
+  const raiseByHand = (store) => {
+    for (const variant of ['00', '01', '03'])
+      store.edit(toId(variant), (plan) => Object.assign(plan.benefits[0], { copay: 90, text: '$90' }));
+  };
   const exported = makeSilver(1)[1];
 
   test.each([
@@ -188,23 +216,22 @@ describe('edits of one’s own since the export', () => {
     ['JSON without revisions', JSON.stringify(exported)],
   ])('%s reverts them only on request', async (_, text) => {
     const store = openStore();
-    await apply(store, toTable({ '01': 90 }));
-    for (const overwrites of [false, true])
-      expect(await review(store, text, { ...keeping, overwrites })).toMatchObject({
-        writes: [],
-        plans: [{ notes: [{ isRevertible: true }] }],
-      });
-    await apply(store, text);
+    raiseByHand(store);
+    expect(await review(store, text)).toMatchObject({
+      writes: [],
+      plans: [{ notes: [{ remedy: 'overwrite' }] }],
+    });
+    await apply(store, text, { overwrites: true });
     expect(readCopays(store).slice(0, 4)).toEqual([80, 80, 0, 80]);
   });
 
   test("stay in all variants, which still get the file's other changes", async () => {
     const store = openStore();
-    await apply(store, toTable({ '01': 90 }));
+    raiseByHand(store);
     const row = (variant, name, copay) =>
       `${toId(variant)},2026,r${toRevision(variant)},${name},Specialist Visit,specialist,${copay}`;
     const header = 'plan,planYear,revision,planName,benefit,code,copay';
-    await apply(store, [header, row('00', 'Silver 1', 80), row('01', 'Better', 95)].join('\n'), keeping);
+    await apply(store, [header, row('00', 'Silver 1', 80), row('01', 'Better', 95)].join('\n'));
     expect(readCopays(store).slice(0, 4)).toEqual([90, 90, 0, 90]);
     expect(new Set(read(store, ({ planName }) => planName))).toEqual(new Set(['Better']));
   });

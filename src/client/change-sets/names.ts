@@ -10,6 +10,12 @@ export function toChangeHeaders(changeSet: string, name: string): Record<string,
   return { 'change-set': changeSet, 'change-reason': toHeaderText(name) };
 }
 
+/** Returns the usual name of an import. Later imports look for it in the history, so it must not change. */
+export function nameImport([first, ...others]: readonly string[]): string {
+  if (first === undefined) return 'Imported from standard input';
+  return `Imported ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`;
+}
+
 /** The prefix of the name that the web app's editor gives an undo of one plan. It is stored, so it must not change. */
 export const singlePlanUndo = 'Undid a change to ';
 

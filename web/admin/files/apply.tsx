@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
+import { nameImport } from '../../../src/client/change-sets/names.ts';
 import { count } from '../../../src/lib/count.ts';
 import type { Checked } from '../../ui/worker/check.ts';
 import { check, type FilesState, isSaving, save, stop, undo } from './session.ts';
@@ -50,7 +51,7 @@ export function Apply({ checked, state }: Props) {
 
 function Start({ checked, state: { files, doing } }: Props) {
   const { writes, reason: fixed } = checked;
-  const usual = `Imported ${files.map(({ name }) => name).join(', ')}`;
+  const usual = nameImport(files.map(({ name }) => name));
   const action = writes === 0 ? 'Apply' : `Apply to ${count(writes, 'plan')}`;
   return (
     <form
