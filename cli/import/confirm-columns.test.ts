@@ -39,7 +39,7 @@ test('saved columns that apply unchanged take one line, and warnings and questio
 test.each([
   ['in a dry run', sheet('$9'), [], true],
   ['after a correction', sheet('$9'), [{ header: 'Ded', value: '5', meaning: '6' }], false],
-  ['if a column is new', sheet('$9').replace('ER', 'ER,Region'), [], false],
+  ['if a column is new', `${sheet('$9').replace('ER', 'ER,Region')}\n`, [], false],
   ['if a column is gone', 'ID,Year,Type,Ded,PCP\nA,2027,PPO,5,$5', [], false],
 ])('the table of columns is printed %s', async (_, next, given, isDryRun) => {
   expect(await printNext(next, given, isDryRun)).toContain('Read as');

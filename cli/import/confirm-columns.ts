@@ -40,7 +40,7 @@ export const columnOptions = {
   default: {
     value: 'NAME=VALUE',
     isRepeated: true,
-    text: 'Give new plans a value that they lack, such as planType=PPO.',
+    text: 'Give new plans a value that they lack, such as planType=PPO. A default planYear is never saved.',
   },
   corrections: {
     ...reviewOptions.corrections,

@@ -13,9 +13,10 @@ export function parsePlan(line: string): PlanAtRevision {
 export const openSource = (path: string | undefined): Chunks =>
   path === undefined ? Bun.stdin.stream() : readJsonBytes(Bun.file(path));
 
-/** Says so if the file lacks its end. Returns whether it is an incomplete export, which fails an import. */
-export function warnIfCut({ isCut, isUnclosed }: PlanFile): boolean {
+/** Says so if the file lacks its end or has no plans, as after a failed export. Returns whether it does. */
+export function reportIncomplete({ isCut, isUnclosed = false, isEmpty }: PlanFile): boolean {
+  if (isEmpty) console.error('The file has no plans, so nothing was imported.');
   if (isUnclosed) console.error(`The file ${unclosedArray}`);
   if (isCut) console.error('The file is an incomplete export: its last line does not say "complete".');
-  return isCut;
+  return isEmpty || isUnclosed || isCut;
 }

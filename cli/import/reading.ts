@@ -20,7 +20,7 @@ export const readingOptions = {
     text: 'The table or JSON file has all plans of its states and years: base tax credits on it.',
   },
   'confirm-values': {
-    text: 'Accept values that were flagged as implausible, such as a rate of 0 or a short drug list.',
+    text: 'Accept values that are in doubt, such as a rate of 0, a hidden row, or a short drug list.',
   },
   'list-outliers': { text: 'Name the plans whose filed actuarial value is far from the modeled one.' },
   strict: { text: 'Change nothing if a table has an unreadable cell.' },

@@ -40,7 +40,7 @@ export class UnreadableCells {
     if (this.count === 0) return [];
     const shown = [...this.#new, ...this.#old].slice(0, maxShown).map(describe);
     shown.push(`${count(this.count, 'cell')} could not be used. See ${this.path}.`);
-    if (this.#hasImplausible) shown.push('If the implausible values are correct, add --confirm-values.');
+    if (this.#hasImplausible) shown.push('If the doubtful values are correct, add --confirm-values.');
     return shown;
   }
 }

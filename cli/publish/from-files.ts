@@ -23,7 +23,7 @@ import type { Reading } from '../import/options.ts';
 import { PlanChecks } from '../import/plan-checks.ts';
 import { toText } from '../import/plan-text.ts';
 import { acceptLine } from '../import/read-plan-line.ts';
-import { openSource, warnIfCut } from '../import/read-plans.ts';
+import { openSource, reportIncomplete } from '../import/read-plans.ts';
 import { toStepOptions } from '../import/reading.ts';
 import { Report } from '../import/report.ts';
 import { type Answer, maxLineBytes } from '../import/sender.ts';
@@ -191,7 +191,7 @@ async function readJson(
   const file = new PlanFile(openSource(path), 0, maxLineBytes, options.encoding);
   for await (const line of file.lines()) await intake.addLine(line);
   for (const declaration of declarations) intake.declare(declaration);
-  return warnIfCut(file);
+  return reportIncomplete(file);
 }
 
 /** Returns why the line is refused, if it is. */

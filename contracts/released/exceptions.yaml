@@ -120,3 +120,9 @@
   names:
     - import --all-variants
     - import --keep-edits
+
+- step: Give the default year with every import.
+  examples:
+    - page: docs/store/import.md
+      replace: --corrections my-columns.json --replace
+      with: --corrections my-columns.json --default planYear=2027 --replace

@@ -9,11 +9,9 @@ const toTable = (deductible = '0', copay = '5', coinsurance = '', delimiter = ',
   `plan|planYear|planType|state|validFrom|deductible|benefit|covered|copay|coinsurance
 P|2027|PPO|SD|2027-01-01|"${deductible}"|X-ray|yes|"${copay}"|"${coinsurance}"`.replaceAll('|', delimiter);
 
-test('a short last row has a warning only if it also lacks its line end', async () => {
+test('a short last row that also lacks its line end refuses a file of plans, and is noted in a census', async () => {
   const cut = toTable().replace(/,""$/, '');
-  expect((await convertFiles({ 'a.csv': cut })).said).toEqual([
-    expect.stringContaining('row 2, after 9 of 10 cells'),
-  ]);
+  await expect(convertFiles({ 'a.csv': cut })).rejects.toThrow('row 2, after 9 of 10 cells');
   expect((await convertFiles({ 'a.csv': `${cut}\n` })).said).toEqual([]);
   const { notes } = await readCensus(
     new File(['Name,Age,Tobacco\nAl,40,no\nBo,45'], 'b.csv'),

@@ -207,7 +207,8 @@ test('one file has one decimal sign, and one order of day and month', async () =
   expect(await read(rows('30.50', '01/04/2026', '1,250', '1.250'))).toEqual(american);
   const german = { validFrom: '2026-01-04', copays: [undefined, 1250, 30.5], count: 1 };
   expect(await read(rows('30,50', '01/04/2026', '1,250', '1.250'))).toEqual(german);
-  const mixed = { validFrom: '2026-01-04', copays: [undefined, 2.5, 30.5], count: 2 };
+  // The decimal comma is in doubt, which holds up the plan.
+  const mixed = { validFrom: undefined, copays: [], count: 2 };
   expect(await read(rows('30.50', '01/04/2026', '1,250', '2,50'))).toEqual(mixed);
   const dayFirst = rows('5', '01/04/2026')
     .replace('validFrom', 'validFrom;validTo')

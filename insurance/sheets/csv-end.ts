@@ -28,8 +28,8 @@ export class CsvEnd {
   }
 
   /**
-   * Returns a warning if the last row lacks both cells and its line end. It is no error, because people who type a
-   * table may leave out both.
+   * Returns a message if the last row lacks both cells and its line end. People who type a table may leave out either
+   * one.
    *
    * @param beginning the first rows, which include the header
    */

@@ -41,7 +41,7 @@ test('rows keep the numbers that a spreadsheet shows', async () => {
 
 test.each([
   [['1,250', '1/4/2026'], { thousands: ',', order: 'month first' }],
-  [['30,50', '15/4/2026'], { thousands: '.', order: 'day first' }],
+  [['30,50', '15/4/2026'], { thousands: '.', order: 'day first', showsDayFirst: true }],
   [['30,50', '30.50', '15/4/2026', '4/15/2026'], { thousands: undefined, order: undefined }],
 ])('learns the notation of %j from the measured columns alone', async (cells, notation) => {
   const table = await tableOf('Title', 'plan;rate', ...cells.map((cell) => `2.5;${cell}`));

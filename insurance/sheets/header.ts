@@ -1,8 +1,10 @@
 /** Finds the header of a table, and reads the rows below it. */
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type IsHeader, JoinedTables } from './joined-tables.ts';
+import { isMalformed } from './malformed-records.ts';
 import { type Notation, NotationFinder } from './notation.ts';
-import { type Cell, nameTable, type TableRow, textOf } from './row.ts';
+import { type Cell, nameTable, type RowDoubt, type TableRow, textOf } from './row.ts';
+import { doubtFormat } from './row-formats.ts';
 import { checkHeader, QuoteCheck, type QuoteFinding } from './stray-quotes.ts';
 import type { Table } from './table.ts';
 
@@ -48,7 +50,8 @@ const isBlank = (cell: Cell): boolean => textOf(cell) === '';
 /**
  * Yields the rows below the header, except blank ones.
  *
- * @throws {ExplainedError} if a quotation mark has swallowed rows, or a table with other columns follows
+ * @throws {ExplainedError} if a quotation mark has swallowed rows, a table with other columns follows, or a file of
+ *   plans ends within a row
  */
 export async function* readRows(table: Table, frame: Frame): AsyncGenerator<TableRow, void, undefined> {
   for await (const rows of readBatches(table, frame)) yield* rows;
@@ -61,8 +64,10 @@ export async function* readBatches(table: Table, frame: Frame): AsyncGenerator<T
   const header = table.beginning[frame.row - 1] ?? [];
   const quotes = delimiter === undefined ? undefined : new QuoteCheck(header, delimiter);
   const inHeader = checkHeader(table, frame.row);
-  if (inHeader !== undefined) report(table, frame.row, inHeader);
+  // A damaged header may have moved the columns of every row, so no single row can be held up.
+  if (inHeader !== undefined) report(table, frame.row, inHeader, table.isPlanFile && isMalformed(header));
   const joined = new JoinedTables(header, frame.isHeader);
+  const locate = (at: number) => joined.locate(at);
   let row = 0;
   for await (const batch of table.batches()) {
     const rows: TableRow[] = [];
@@ -70,21 +75,44 @@ export async function* readBatches(table: Table, frame: Frame): AsyncGenerator<T
       row++;
       if (row <= frame.row || written.every(isBlank)) continue;
       const finding = quotes?.check(written);
-      if (finding !== undefined) report(table, row, finding);
+      const quote = finding && doubtQuote(written, finding, locate);
+      // A person may have confirmed a suspect cell, so it has no warning that every later import would repeat.
+      const isLeftToCaller = table.isPlanFile && quote?.cause === 'suspect quote' && !finding?.hasLostRows;
+      if (finding !== undefined && !isLeftToCaller) report(table, row, finding);
       const place = { file, sheet, row };
       const cells = joined.align(written, place);
-      if (cells === undefined) frame.onRepeatedHeader?.(row);
-      else rows.push({ cells, columns, notation, place });
+      if (cells === undefined) {
+        frame.onRepeatedHeader?.(row);
+        continue;
+      }
+      const doubts = quote === undefined ? doubtFormat(written, locate) : [quote];
+      if (doubts?.[0]?.cause === 'struck')
+        table.warnings?.add(
+          `${nameTable(table)} has struck-out cells. Striking out removes nothing from stored plans.`,
+        );
+      rows.push({ cells, columns, notation, place, doubts });
     }
     yield rows;
   }
+  const cut = table.isPlanFile ? table.describeCut?.() : undefined;
+  if (cut !== undefined) throw new ExplainedError(cut);
 }
+
+const doubtQuote = (
+  cells: readonly Cell[],
+  { text, at }: QuoteFinding,
+  locate: (at: number) => number,
+): RowDoubt => ({
+  cause: at === undefined || isMalformed(cells) ? 'stray quote' : 'suspect quote',
+  at: at === undefined ? undefined : locate(at),
+  problem: `is in a row that ${text}`,
+});
 
 const maxWarnings = 10;
 
-function report(table: Table, row: number, { text, hasLostRows }: QuoteFinding): void {
+function report(table: Table, row: number, { text, hasLostRows }: QuoteFinding, refuses = false): void {
   const message = `${nameTable(table)} row ${row} ${text}.`;
-  if (hasLostRows) throw new ExplainedError(message);
+  if (hasLostRows || refuses) throw new ExplainedError(message);
   const { warnings } = table;
   if (warnings === undefined || warnings.has(message)) return;
   warnings.add(warnings.size < maxWarnings ? message : `${nameTable(table)} has more such rows.`);

@@ -68,6 +68,11 @@ export class JoinedTables {
     return [...this.#positions.map((at) => cells[at] ?? ''), ...cells.slice(this.#positions.length)];
   }
 
+  /** Returns the position to which `align` moves a cell of the current table. */
+  locate(at: number): number {
+    return this.#positions?.includes(at) ? this.#positions.indexOf(at) : at;
+  }
+
   /**
    * Returns the index in `names` of each column of the first header. Returns undefined if the sets of names differ, or
    * if a name repeats, since only a group heading could then tell its columns apart.

@@ -4,6 +4,8 @@ import { hasMisplacedComma, isEither, type NumberNotation } from '../rules/writt
 export interface Notation extends NumberNotation {
   /** Whether `1/4/2026` is in April or in January; undefined if the file has both orders. */
   readonly order: 'day first' | 'month first' | undefined;
+  /** Whether a date such as `15.4.2027` shows that the day is first, and none contradicts that. */
+  readonly showsDayFirst?: true;
 }
 
 /** The notation of CMS files and US spreadsheets. */
@@ -16,6 +18,8 @@ export const exact: Notation = { thousands: 'nothing', order: undefined };
 export class NotationFinder {
   readonly #decimals = new Set<string>();
   readonly #orders = new Set<Notation['order']>();
+  /** Whether a date with points, such as `15.4.2027`, has its day first. Such dates do not decide `order`. */
+  #hasDayBeforePoint = false;
   /** The first number like `412,3456`, which by itself may be a typo. */
   #unrounded: string | undefined;
   #hasUnroundedCommas = false;
@@ -36,6 +40,7 @@ export class NotationFinder {
     if (day !== undefined) {
       if (/^\d\d?[/-]/.test(day) && Number(one) > 12) this.#orders.add('day first');
       else if (Number(other) > 12) this.#orders.add('month first');
+      this.#hasDayBeforePoint ||= /^\d\d\./.test(day) && Number(one) > 12;
       return;
     }
     for (const [number] of text.matchAll(/\d[\d.,]*[.,]\d+/g)) {
@@ -83,9 +88,12 @@ export class NotationFinder {
   find(): Notation {
     const [decimal = this.#hasUnroundedCommas ? ',' : '.', isMixed] = this.#decimals;
     const [order = 'month first', otherOrder] = this.#orders;
+    const showsDayFirst =
+      (this.#hasDayBeforePoint || order === 'day first') && !this.#orders.has('month first');
     return {
       thousands: isMixed !== undefined ? undefined : decimal === ',' ? '.' : ',',
       order: otherOrder === undefined ? order : undefined,
+      ...(showsDayFirst && { showsDayFirst }),
     };
   }
 

@@ -52,7 +52,7 @@ export interface UnreadableCell extends Place {
   readonly isIgnored?: true;
   /** Whether the cell is ignored although the stored plan has a value for it, which stays. */
   readonly isKept?: true;
-  /** Whether the value is readable, and would be used if somebody confirmed it. */
+  /** Whether this is a doubt: the value is readable, and would be used if somebody confirmed it. */
   readonly isImplausible?: true;
 }
 
@@ -63,6 +63,18 @@ export interface TableRow {
   readonly place: Place;
   /** How its file writes numbers and dates. Default: US notation. */
   readonly notation?: Notation | undefined;
+  /** Undefined if there are none. */
+  readonly doubts?: readonly RowDoubt[] | undefined;
+}
+
+/** A reason to doubt a row that its cells' texts do not show. */
+export interface RowDoubt {
+  /** A `stray quote` breaks the rules of CSV. A `suspect quote` does not, so its cell may be as it was meant. */
+  readonly cause: 'hidden' | 'struck' | 'stray quote' | 'suspect quote';
+  /** The position of the cell, unless the doubt is about the whole row. */
+  readonly at?: number | undefined;
+  /** Completes a sentence about that cell, or about any cell of the row. */
+  readonly problem: string;
 }
 
 /** Parses a cell's trimmed text. Returns undefined if the format is not recognized. */

@@ -1,6 +1,6 @@
 /** Finds the cells in the XML of a sheet, as they are stored. */
 import { decodeCodes, RichText, type Run } from './workbook-parts.ts';
-import type { Attributes, XmlListener } from './xml.ts';
+import { type Attributes, isTrue, type XmlListener } from './xml.ts';
 
 /** Rows and columns count from 0 here. */
 export interface StoredCell {
@@ -8,11 +8,12 @@ export interface StoredCell {
   readonly column: number;
   readonly type: string;
   readonly style: number;
+  readonly isRowHidden: boolean;
   value: string | undefined;
   formula: string | undefined;
   /** The cells that an array formula fills. */
   range: string | undefined;
-  /** The runs of the cell's inline text, if it has several. */
+  /** The runs of the cell's inline text, if it has several, or a struck-out one. */
   runs?: readonly Run[] | undefined;
 }
 
@@ -51,17 +52,21 @@ export function toRange(text: string): Range {
 export class SheetParser implements XmlListener {
   readonly #onCell: (cell: StoredCell) => void;
   readonly #onMerge: ((range: Range) => void) | undefined;
+  readonly #others: XmlListener | undefined;
   readonly #inline = new RichText();
   #row = -1;
   #column = -1;
   #rowLength = 0;
+  #isRowHidden = false;
   #isSkipped = false;
   #cell: StoredCell | undefined;
   #element = '';
 
-  constructor(onCell: (cell: StoredCell) => void, onMerge?: (range: Range) => void) {
+  /** @param others gets the elements that are not about cells */
+  constructor(onCell: (cell: StoredCell) => void, onMerge?: (range: Range) => void, others?: XmlListener) {
     this.#onCell = onCell;
     this.#onMerge = onMerge;
+    this.#others = others;
   }
 
   /** Skips the remaining cells of the current row, without reporting or checking them. */
@@ -104,6 +109,7 @@ export class SheetParser implements XmlListener {
         this.#cell = this.#openCell(reference, style, type);
       } else if (name === 'row') this.#openRow(attributes());
       else if (name === 'mergeCell') this.#onMerge?.(toRange(attributes()['ref'] ?? ''));
+      else this.#others?.open(name, attributes);
     } else if (name === 'v') cell.value = '';
     else if (name === 'f') {
       const { t: type, ref } = attributes();
@@ -124,7 +130,10 @@ export class SheetParser implements XmlListener {
   close(name: string): void {
     const cell = this.#cell;
     this.#element = '';
-    if (cell === undefined) return;
+    if (cell === undefined) {
+      this.#others?.close?.(name);
+      return;
+    }
     this.#inline.close(name);
     if (name === 'is') {
       cell.runs = this.#inline.runs;
@@ -146,13 +155,14 @@ export class SheetParser implements XmlListener {
     if (cell.value || cell.formula !== undefined) this.#onCell(cell);
   }
 
-  #openRow({ r: number }: Attributes): void {
+  #openRow({ r: number, hidden, ht: height }: Attributes): void {
     const row = number === undefined ? this.#row + 1 : Number(number) - 1;
     if (!(Number.isInteger(row) && row > this.#row && row < maxRows))
       throw new Error('its rows are out of order');
     this.#row = row;
     this.#column = -1;
     this.#rowLength = 0;
+    this.#isRowHidden = isTrue(hidden) || Number(height) === 0;
     this.#isSkipped = false;
   }
 
@@ -166,6 +176,7 @@ export class SheetParser implements XmlListener {
       column,
       type,
       style: Number(style),
+      isRowHidden: this.#isRowHidden,
       value: undefined,
       formula: undefined,
       range: undefined,

@@ -11,6 +11,8 @@ export interface QuoteFinding {
   readonly text: string;
   /** Whether whole rows are inside a cell, so that the table must not be used. */
   readonly hasLostRows: boolean;
+  /** The position of the cell, if the mark is in a single one. */
+  readonly at?: number;
 }
 
 /**
@@ -41,6 +43,7 @@ const toRefusal = (at: number): QuoteFinding => ({
 const toWarning = (at: number): QuoteFinding => ({
   text: `seems to have a stray or missing quotation mark near column ${at + 1}, so values may be lost or in the wrong columns. Check the row in a text editor`,
   hasLostRows: false,
+  at,
 });
 
 export class QuoteCheck {

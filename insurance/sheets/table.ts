@@ -23,7 +23,9 @@ export interface Table {
   readonly sheet?: string | undefined;
   /** Set only for a CSV file. */
   readonly delimiter?: string;
-  /** Returns a warning if the file seems to end within a row. Known when all rows were read. */
+  /** Whether it is from a file of plans. There, a cut is an error, and the reader must act on a row's `doubts`. */
+  readonly isPlanFile?: boolean;
+  /** Returns a message if the file seems to end within a row. Known when all rows were read. */
   readonly describeCut?: () => string | undefined;
   /** Collects the other warnings about the file, while it is opened and read. */
   readonly warnings?: Set<string>;
@@ -68,12 +70,14 @@ export function openTables(
  * - Detection of the CSV delimiter allows for lists in cells, such as `MN; WI; ND` in a comma-separated file.
  * - A workbook's cells also report what their plain text loses: a superscript, a struck-out part, or a time of day.
  * - A table with the column `objectId` must be in Unicode, whatever `findEncoding` says.
+ * - The tables have `isPlanFile`.
  */
-export function openPlanTables(
+export async function openPlanTables(
   file: NamedFile,
   findEncoding?: FindEncoding,
 ): Promise<readonly Table[] | undefined> {
-  return openFile(file, { isPlanFile: true, findEncoding });
+  const tables = await openFile(file, { isPlanFile: true, findEncoding });
+  return tables?.map((table) => ({ ...table, isPlanFile: true }));
 }
 
 async function openFile(file: NamedFile, opening: Opening): Promise<readonly Table[] | undefined> {

@@ -6,9 +6,14 @@ import type { ZipEntry } from './zip.ts';
 
 export interface Workbook {
   /** The visible worksheets, without chart sheets. */
-  readonly sheets: readonly { readonly name: string; readonly entry: ZipEntry }[];
+  readonly sheets: readonly {
+    readonly name: string;
+    readonly entry: ZipEntry;
+    /** Reads the XML of the ranges that are formatted as tables. */
+    readTables(listener: XmlListener): Promise<void>;
+  }[];
   readonly strings: readonly string[];
-  /** The runs of the strings that have several, by index. */
+  /** The runs of the strings that have several, or a struck-out one, by index. */
   readonly runs?: ReadonlyMap<number, readonly Run[]>;
   /** The cell styles whose font is struck out. */
   readonly struckStyles?: ReadonlySet<number>;
@@ -44,7 +49,9 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   };
   const listRelations = async (from: string) => {
     const [relations = []] = await list(from.replace(/[^/]*$/, '_rels/$&.rels'), 'Relationship');
-    return relations.map(({ Id: id, Type: type = '', Target: target = '' }) => ({
+    // A link to a web page may have an invalid address.
+    const inner = relations.filter((relation) => relation['TargetMode'] !== 'External');
+    return inner.map(({ Id: id, Type: type = '', Target: target = '' }) => ({
       id,
       kind: type.slice(type.lastIndexOf('/') + 1),
       path: decodeURI(new URL(decodeXml(target), `file://${from}`).pathname),
@@ -68,7 +75,12 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
     if (entry === undefined || sheets.some((sheet) => sheet.entry === entry))
       throw new Error(`the sheet "${decodeXml(name)}" is missing`);
     // A sheet may also be a chart.
-    if (relation?.kind === 'worksheet') sheets.push({ name: decodeXml(name), entry });
+    if (relation?.kind !== 'worksheet') continue;
+    const readTables = async (listener: XmlListener) => {
+      const tables = (await listRelations(relation.path)).filter(({ kind }) => kind === 'table');
+      for (const path of new Set(tables.map((table) => table.path))) await read(path, listener);
+    };
+    sheets.push({ name: decodeXml(name), entry, readTables });
   }
 
   const strings: string[] = [];
@@ -98,9 +110,9 @@ export class RichText {
   #runs: Run[] = [];
   #run: Run = { text: '' };
 
-  /** The runs of the text so far. Undefined unless there are several. */
+  /** The runs of the text so far. Undefined unless there are several, or the only one is struck out. */
   get runs(): readonly Run[] | undefined {
-    return this.#runs.length > 1 ? this.#runs : undefined;
+    return this.#runs.length > 1 || this.#runs[0]?.isStruck ? this.#runs : undefined;
   }
 
   open(name: string, attributes?: () => Attributes): void {
@@ -150,6 +162,10 @@ export function markText(text: string, runs: readonly Run[], isFontStruck: boole
   const hasRaisedDigit = runs.some((run) => run.isRaised && /\d/.test(run.text));
   return hasRaisedDigit && /\d/.test(unmarked) ? toMarked(text, unmarked) : text;
 }
+
+/** Whether all of a text is struck out. */
+export const isAllStruck = (runs: readonly Run[] | undefined, isFontStruck: boolean): boolean =>
+  runs?.every((run) => run.text.trim() === '' || (run.isStruck ?? isFontStruck)) ?? isFontStruck;
 
 /** Spreadsheets escape characters that XML does not allow, as in `_x000D_`. */
 export const decodeCodes = (text: string): string =>

@@ -1,62 +1,13 @@
 import { expect, test } from 'bun:test';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { CellDoubts } from './doubts.ts';
+import { doubtCell } from './doubts.ts';
 import { american } from './notation.ts';
 import type { Cell } from './row.ts';
 import { openPlanTables, openTables } from './table.ts';
+import { pack } from './workbook.fixture.ts';
 
 const toFile = (content: BlobPart) => new File([content], 'plans.xlsx');
-
-const office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
-const main = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';
-const toAttribute = (text: string) => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
-
-interface Parts {
-  /** Attributes and content of each sheet. */
-  readonly sheets: readonly (readonly [attributes: string, content: string])[];
-  readonly settings?: string;
-  readonly calculation?: string;
-  readonly strings?: string;
-  readonly formats?: readonly string[];
-  /** The content of the style sheet, in place of that for `formats`. */
-  readonly styles?: string;
-}
-
-function pack({
-  sheets,
-  settings = '',
-  calculation = '',
-  strings = '',
-  formats = [],
-  styles,
-}: Parts): Uint8Array {
-  const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml';
-  const part = (name: string, kind: string) =>
-    `<Override PartName="/xl/${name}.xml" ContentType="${type}.${kind}+xml"/>`;
-  const relation = (id: string, kind: string, name: string) =>
-    `<Relationship Id="${id}" Type="${office}/${kind}" Target="${name}.xml"/>`;
-  const files: Record<string, string> = {
-    '[Content_Types].xml': `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
-      ${part('workbook', 'sheet.main')}${part('sharedStrings', 'sharedStrings')}${part('styles', 'styles')}
-      ${sheets.map((_, at) => part(`worksheets/s${at}`, 'worksheet')).join('')}</Types>`,
-    '_rels/.rels': `<Relationships>${relation('main', 'officeDocument', '/xl/workbook')}</Relationships>`,
-    'xl/workbook.xml': `<workbook ${main} xmlns:r="${office}">${settings}<sheets>
-      ${sheets.map(([attributes], at) => `<sheet name="S${at}" sheetId="${at + 1}" r:id="r${at}" ${attributes}/>`).join('')}
-      </sheets>${calculation}</workbook>`,
-    'xl/_rels/workbook.xml.rels': `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">
-      ${relation('strings', 'sharedStrings', 'sharedStrings')}${relation('styles', 'styles', '../xl/styles')}
-      ${sheets.map((_, at) => relation(`r${at}`, 'worksheet', `worksheets/s${at}`)).join('')}</Relationships>`,
-    'xl/sharedStrings.xml': `<sst ${main}>${strings}</sst>`,
-    'xl/styles.xml': `<styleSheet ${main}><numFmts>
-      ${formats.map((code, at) => `<numFmt numFmtId="${164 + at}" formatCode="${toAttribute(code)}"/>`).join('')}</numFmts>
-      <cellXfs><xf numFmtId="0"/>${formats.map((_, at) => `<xf numFmtId="${164 + at}"/>`).join('')}</cellXfs></styleSheet>`,
-  };
-  if (styles !== undefined) files['xl/styles.xml'] = `<styleSheet ${main}>${styles}</styleSheet>`;
-  for (const [at, [, content]] of sheets.entries())
-    files[`xl/worksheets/s${at}.xml`] = `<worksheet ${main}>${content}</worksheet>`;
-  return zipSync(Object.fromEntries(Object.entries(files).map(([name, xml]) => [name, strToU8(xml)])));
-}
 
 async function readAll(parts: Parts): Promise<Record<string, (readonly Cell[])[]>> {
   const sheets: Record<string, (readonly Cell[])[]> = {};
@@ -340,14 +291,12 @@ test.each([
   expect((await openTables(file))[0].beginning).toEqual([[text, text]]);
 });
 
-test('a numeric date in a custom column gets a warning if it loses a time other than midnight', async () => {
+test('a numeric date in a custom column is in doubt if it loses a time other than midnight', async () => {
   const rows = [46248, 46248.75].map((serial) => `<row><c s="1"><v>${serial}</v></c></row>`);
   const content = `<sheetData>${rows.join('')}</sheetData>`;
   const [table] = await openPlanTables(toFile(pack({ sheets: [['', content]], formats: ['m/d/yyyy h:mm'] })));
-  const doubts = new CellDoubts();
-  for (const [at, [cell]] of table.beginning.entries())
-    doubts.add(cell, 'custom date', 'Approved', { file: table.file, row: at + 1 });
-  expect(doubts.list(american)).toEqual([
-    expect.stringContaining('row 2, Approved: "2026-08-14" is read without its time'),
+  expect(table.beginning.map(([cell]) => doubtCell(cell, 'custom date', american))).toEqual([
+    undefined,
+    expect.stringContaining('would lose its time'),
   ]);
 });

@@ -6,10 +6,12 @@
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
-import { type Cell, nameTable } from './row.ts';
+import { Filters } from './filters.ts';
+import { type Cell, nameTable, textOf } from './row.ts';
+import { setFormat } from './row-formats.ts';
 import { type Range, SheetParser, type StoredCell, toRange } from './sheet-parser.ts';
 import { showNumber } from './shown-number.ts';
-import { markText, readParts, type Workbook } from './workbook-parts.ts';
+import { isAllStruck, markText, readParts, type Workbook } from './workbook-parts.ts';
 import { isTrue, readXml, streamXml } from './xml.ts';
 import type { ZipEntry } from './zip.ts';
 
@@ -33,7 +35,8 @@ export const saveAsXlsx = 'Open it in Excel and save it as "Excel Workbook (.xls
 /**
  * Opens the visible sheets of a workbook.
  *
- * @param annotates whether a cell says what its text does not show: a superscript, a struck-out part, or a time
+ * @param annotates whether a cell says what its text does not show: a superscript, a struck-out part, or a time.
+ *   Rows then also have their format, which `row-formats.ts` keeps
  * @throws {ExplainedError} if it is no xlsx file, damaged, or too large
  */
 export async function readWorkbook(
@@ -45,9 +48,10 @@ export async function readWorkbook(
     const workbook = await readParts(entries, file);
     const used = { cells: 0, merged: 0 };
     const sheets: Sheet[] = [];
-    for (const { name, entry } of workbook.sheets) {
-      const merges = await survey(workbook, entry, nameTable({ file, sheet: name }), used);
-      sheets.push({ name, batches: (endsRow) => streamRows(workbook, entry, merges, endsRow, annotates) });
+    for (const { name, entry, readTables } of workbook.sheets) {
+      const surveyed = await survey(workbook, entry, nameTable({ file, sheet: name }), used);
+      if (annotates && surveyed.hasHiddenRows) await readTables(surveyed.filters);
+      sheets.push({ name, batches: (endsRow) => streamRows(workbook, entry, surveyed, endsRow, annotates) });
     }
     return sheets;
   } catch (cause) {
@@ -57,8 +61,16 @@ export async function readWorkbook(
   }
 }
 
+/** What a sheet says after its cells. */
+interface Survey {
+  /** The merged ranges by their first row, cut to the part with values. */
+  readonly merges: ReadonlyMap<number, readonly Range[]>;
+  readonly filters: Filters;
+  readonly hasHiddenRows: boolean;
+}
+
 /**
- * Checks a sheet against the limits. Returns its merged ranges by their first row, cut to the part with values.
+ * Checks a sheet against the limits.
  *
  * @param used the running totals of the workbook, which this updates
  */
@@ -67,7 +79,7 @@ async function survey(
   entry: ZipEntry,
   table: string,
   used: { cells: number; merged: number },
-): Promise<ReadonlyMap<number, readonly Range[]>> {
+): Promise<Survey> {
   const refuse = (excess: string, remedy: string): never => {
     throw new ExplainedError(`${table} ${excess}. ${remedy}`);
   };
@@ -82,6 +94,7 @@ async function survey(
   };
   let lastRow = 0;
   let lastColumn = 0;
+  let hasHiddenRows = false;
   const addCell = (cell: StoredCell) => {
     if (cell.column >= maxColumns)
       refuse(
@@ -91,11 +104,13 @@ async function survey(
     if (cell.type === 's' && workbook.strings[Number(cell.value)] === undefined)
       throw new Error(`a text in row ${cell.row + 1} is missing`);
     lastRow = cell.row;
+    hasHiddenRows ||= cell.isRowHidden;
     lastColumn = Math.max(lastColumn, cell.column);
     // An array formula is stored only in its first cell, so a missing result there applies to its whole range.
     if (cell.range !== undefined && lacksResult(cell, workbook)) addRange(toRange(cell.range));
   };
-  await readXml(entry.read(), new SheetParser(addCell, addRange));
+  const filters = new Filters();
+  await readXml(entry.read(), new SheetParser(addCell, addRange, filters));
   used.cells += (lastRow + 1) * (lastColumn + 1);
   if (used.cells > maxCells)
     refuse(`ends in row ${lastRow + 1} and exceeds the limit of 50 million cells`, 'Save it as CSV.');
@@ -107,31 +122,38 @@ async function survey(
     addMerged((bottom - top + 1) * (right - left + 1) - 2);
     merges.push({ top, left, bottom, right });
   }
-  return groupBy(merges, ({ top }) => top);
+  return { merges: groupBy(merges, ({ top }) => top), filters, hasHiddenRows };
 }
 
 async function* streamRows(
   workbook: Workbook,
   entry: ZipEntry,
-  merges: ReadonlyMap<number, readonly Range[]>,
+  { merges, filters }: Survey,
   endsRow: EndsRow | undefined,
   annotates: boolean,
 ): AsyncGenerator<Cell[][], void, undefined> {
   let rows: Cell[][] = [];
   let row = 0;
   let cells: Cell[] = [];
-  let open: { readonly range: Range; readonly cell: Cell }[] = [];
+  let open: { readonly range: Range; readonly cell: Cell; readonly isStruck: boolean }[] = [];
+  let isHidden = false;
+  const struck = new Set<number>();
   const pad = (length: number) => {
     while (cells.length < length) cells.push('');
   };
   const endRow = () => {
-    for (const range of merges.get(row) ?? []) open.push({ range, cell: cells[range.left] ?? '' });
-    for (const { range, cell } of open) {
+    for (const range of merges.get(row) ?? [])
+      open.push({ range, cell: cells[range.left] ?? '', isStruck: struck.has(range.left) });
+    for (const { range, cell, isStruck } of open) {
       if (cell !== '') pad(range.right + 1);
       cells.fill(cell, range.left, range.right + 1);
+      if (isStruck) for (let at = range.left; at <= range.right; at++) struck.add(at);
     }
+    if (isHidden || struck.size > 0) setFormat(cells, { isHidden, struck: [...struck] });
     rows.push(cells);
     cells = [];
+    isHidden = false;
+    struck.clear();
     row++;
     open = open.filter(({ range }) => range.bottom >= row);
   };
@@ -140,6 +162,11 @@ async function* streamRows(
     pad(stored.column);
     const cell = annotates ? toAnnotatedCell(stored, workbook) : toCell(stored, workbook);
     cells.push(cell);
+    if (annotates) {
+      isHidden = stored.isRowHidden && !filters.covers(row);
+      if (isAllStruck(findRuns(stored, workbook), isFontStruck(stored, workbook)) && textOf(cell) !== '')
+        struck.add(stored.column);
+    }
     // A row in which a merged range begins is read to its end, because the rows below need the merged value.
     if (endsRow?.(stored.column, cell) && !merges.has(row)) parser.skipRow();
   });
@@ -172,6 +199,12 @@ function toAnnotatedCell(stored: StoredCell, workbook: Workbook): Cell {
     const hasLostTime = /^\d{4}-\d\d-\d\d$/.test(cell.text) && Number(stored.value) % 1 > 0;
     return hasLostTime ? { ...cell, hasLostTime } : cell;
   }
-  const runs = stored.type === 's' ? workbook.runs?.get(Number(stored.value)) : stored.runs;
-  return runs === undefined ? cell : markText(cell, runs, workbook.struckStyles?.has(stored.style) ?? false);
+  const runs = findRuns(stored, workbook);
+  return runs === undefined ? cell : markText(cell, runs, isFontStruck(stored, workbook));
 }
+
+const findRuns = (stored: StoredCell, { runs }: Workbook) =>
+  stored.type === 's' ? runs?.get(Number(stored.value)) : stored.runs;
+
+const isFontStruck = ({ style }: StoredCell, { struckStyles }: Workbook): boolean =>
+  struckStyles?.has(style) ?? false;

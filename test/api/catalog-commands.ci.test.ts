@@ -19,7 +19,8 @@ const importSheet = (...args: string[]) =>
 const read = async () => (await call('GET', path, { headers })).json();
 const file = (name: string) => Bun.file(join(folder, name));
 const sheet = 'Plan Code,Plan Type,Deductible,PCP Copay,Region\nC1,HMO,"$1,500",$25,004100\n';
-const accept = ['--accept-columns', '--default', 'planYear=2027'];
+const year = ['--default', 'planYear=2027'];
+const accept = ['--accept-columns', ...year];
 
 test('a proposal, or a correction of a column that does not exist, stores and saves nothing', async () => {
   await file('sheet.csv').write(sheet);
@@ -35,13 +36,18 @@ test('a proposal, or a correction of a column that does not exist, stores and sa
 test('accepted columns are saved, and apply to the next version of the sheet', async () => {
   expect(await importSheet(...accept)).toMatchObject({ code: 0 });
   await file('sheet.csv').write(sheet.replace('$25', '$30'));
+  expect(await file('columns.json').text()).not.toContain('2027');
   expect(await importSheet('--replace')).toMatchObject({
+    code: 1,
+    errors: expect.stringContaining('has no year'),
+  });
+  expect(await importSheet('--replace', ...year)).toMatchObject({
     code: 0,
     errors: expect.stringMatching(
       /^sheet.csv has 1 row, and was read with the saved columns.*planYear 2027/ms,
     ),
   });
-  expect((await importSheet('--dry-run')).errors).toMatch(/PCP Copay +benefit primary-care/);
+  expect((await importSheet('--dry-run', ...year)).errors).toMatch(/PCP Copay +benefit primary-care/);
   expect(await read()).toMatchObject({
     planCostShares: { deductible: 1500 },
     benefits: [{ copay: 30 }],
@@ -57,14 +63,16 @@ test('an edited export changes one value', async () => {
   expect(await read()).toEqual({ ...before, planType: 'EPO' });
 });
 
-test('notes and warnings about the next version of a sheet leave the exit status alone', async () => {
+test('a question about the next version of a sheet stops the import, and warnings leave the exit status alone', async () => {
   await file('sheet.csv').write(sheet.replace('PCP Copay', 'PCP new'));
-  const renamed = await importSheet('--replace', '--accept-columns');
+  const asked = await importSheet('--replace', ...accept);
+  expect(asked.code).toBe(1);
+  expect(asked.errors).toMatch(/^Question: .*\n.*--column 'PCP new=benefit primary-care'/m);
+  const renamed = await importSheet('--replace', ...accept, '--column', 'PCP new=custom pcpNew (number)');
   expect(renamed.code).toBe(0);
-  expect(renamed.errors).toMatch(/^Note: .*\n.*--column 'PCP new=benefit primary-care'/m);
   expect(renamed.errors).toMatch(/^Warning: .*"benefit primary-care"/m);
   await file('sheet.csv').write(sheet.replace('C1', 'C2'));
-  const lacking = await importSheet('--replace');
+  const lacking = await importSheet('--replace', ...year);
   await call('DELETE', path.replace(':C1:', ':C2:'), { headers: { ...headers, 'if-match': '*' } });
   expect(lacking.code).toBe(0);
   expect(lacking.errors).toMatch(/^Warning: The sheet lacks 1 stored plan ?.*:C1:2027\)?\./m);

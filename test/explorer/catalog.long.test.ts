@@ -1,5 +1,6 @@
 import { afterAll, describe, expect, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { packRows } from '../../insurance/sheets/workbook.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { api, token, until } from '../support/planbase.ts';
@@ -46,9 +47,12 @@ async function download(button: string): Promise<Uint8Array> {
   return await Bun.file(await file.path()).bytes();
 }
 
-async function openFiles(url: string, org: string): Promise<void> {
+async function openFiles(url: string, org: string, scope?: string): Promise<void> {
   await page.goto(`${url}/explore#view=files`);
-  await page.evaluate((bearer) => sessionStorage.setItem('token', bearer), await token({ org }));
+  await page.evaluate(
+    (bearer) => sessionStorage.setItem('token', bearer),
+    await token({ org, ...(scope && { scope }) }),
+  );
   await page.reload();
   await heading('Update plans from a file');
 }
@@ -104,9 +108,12 @@ describe.each([
     });
   });
 
-  test('saved columns need no confirmation, name their defaults, and can be changed', async () => {
+  test('saved columns ask only for the year, name their defaults, and can be changed', async () => {
     await openFiles(url, org);
     await drop({ 'plans.csv': sheet });
+    await page.getByText('Answer 1 question first.').waitFor();
+    await type('Default plan year', '2027');
+    await press('Use these columns');
     await heading('Nothing would change');
     await page.getByText('these defaults: planYear 2027').waitFor();
     await press('Change columns');
@@ -156,6 +163,7 @@ describe.each([
     await drop({ 'columns.json': columnsFile });
     await page.getByText('Choose it together with your sheet.').waitFor();
     await drop({ 'columns.json': columnsFile, 'plans.csv': sheet });
+    await type('Default plan year', '2027');
     await press('Use these columns');
     await heading('5 plans would be added');
   });
@@ -168,4 +176,52 @@ test('a sheet that is refused as a plan table can be read with one row per plan'
   await press('Read it as one row per plan');
   await press('Use these columns');
   await heading('1 plan would be added');
+});
+
+describe('a workbook with doubts', () => {
+  const org = `doubts-${crypto.randomUUID().slice(0, 8)}.example`;
+  const workbook = packRows([
+    { cells: ['Plan Code', 'Year', 'Plan Type', 'Deductible', 'PCP Copay', 'Fee'] },
+    { cells: ['A1', 2027, 'PPO', 500, '$20', '$1,200'] },
+    { cells: ['~A2', '~2027', '~PPO', '~900', '~$30', '~$99'] },
+    { cells: ['A3', 2027, 'PPO', 900, '$30', 'TBD'], attributes: 'hidden="1"' },
+  ]);
+
+  test('asks about TBD among amounts, and holds up hidden and struck-out rows until they are confirmed', async () => {
+    await openFiles(api, org);
+    await drop({ 'plans.xlsx': workbook });
+    await page.getByText('Answer 1 question first.').waitFor();
+    await press('As numbers, with such cells as blanks');
+    await page.getByText('Next, you review what would change.').waitFor();
+    await press('Use these columns');
+    await heading('1 plan would be added, 2 plans are held up');
+    await page.getByText('"A2" is in a row that is struck out').waitFor();
+    await page.getByText('"A3" is in a hidden row').waitFor();
+    await press('These values are correct');
+    await heading('3 plans would be added');
+  });
+
+  test('is no longer reported as saved after an undo in Activity', async () => {
+    await press('Apply to 3 plans');
+    await heading('3 plans saved');
+    await page.getByRole('link', { name: 'Activity' }).first().click();
+    await page.getByText('plans.xlsx').first().click();
+    await press('Undo this import');
+    await page
+      .getByRole('button', { name: 'Undo now' })
+      .or(page.getByRole('button', { name: /^Redo/ }))
+      .first()
+      .waitFor();
+    if (await page.getByRole('button', { name: 'Undo now' }).isVisible()) await press('Undo now');
+    await page.getByRole('button', { name: /^Redo/ }).waitFor();
+    await page.getByRole('link', { name: 'Files' }).first().click();
+    await heading('Update plans from a file');
+  });
+
+  test('can be checked, but not applied, by a user who may only read', async () => {
+    await openFiles(api, org, 'plans:read');
+    await drop({ 'plans.xlsx': workbook });
+    await page.getByText('you may only read plans').waitFor();
+    expect(await page.getByRole('button', { name: /^Apply/ }).count()).toBe(0);
+  });
 });

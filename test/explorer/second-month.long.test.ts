@@ -78,9 +78,9 @@ const answerPlanShare = () => button(/^The plan pays/).click();
 
 let columnsFile: string;
 
-test('Files waits for the answer to a question that the command only notes', async () => {
+test('Files waits for the answer to the same question as the command', async () => {
   const { reviews } = await convertCatalog(firstMonth, { isAccepted: true });
-  expect(reviews).toMatchObject([{ isConfirmed: true, questions: [{ isOptional: true }] }]);
+  expect(reviews).toMatchObject([{ isConfirmed: false, questions: [{}] }]);
   await openFilesAs('first-user');
   await choose({ 'plans.csv': firstMonth });
   await button('Use these columns').click();
@@ -178,14 +178,13 @@ test('a price that has become unreadable is kept while its row is applied, and a
   await heading('1 plan would change, 1 plan is held up');
   const cells = await page.getByRole('region', { name: '3 cells could not be used' }).textContent();
   expect(cells).toContain('(plan A2). The stored value is kept.');
-  expect(cells).toContain('"North" is the stored value of "Office", so the row may have slipped');
-  expect(cells).toContain('Office: lacks a value that the plan has, while "Inpatient" cannot be read');
+  expect(cells).toContain('"North" is in a row that seems to have slipped one column to the left');
   expect(await warnings.textContent()).toContain('the rest of the row is applied: A2.');
   await button('Apply to 1 plan').click();
   await heading('1 plan saved');
   expect(await readPrices(2)).toMatchObject({
     'primary-care': '$25 copay',
-    specialist: '$45 copay after deductible',
+    specialist: '$45 copay',
   });
   expect(await readPrices(3)).toMatchObject({ 'primary-care': '$20 copay' });
 });

@@ -27,6 +27,8 @@ describe.each(listWith('columns'))('the columns that $name saved', (release) => 
     copyFileSync(toSheetPath(sheet), file);
     copyFileSync(toSavedPath(release), saved);
     const command = ['cli/main.ts', 'import', file, '--org', importOrg, '--corrections', saved, '--out', out];
+    // The saved columns of this sheet have a default year, which is never reused.
+    if (sheet === 'medical') command.push('--default', 'planYear=2027');
     const child = Bun.spawn([process.execPath, ...command], { stdio: ['ignore', 'pipe', 'pipe'] });
     const { code, errors } = await readEnd(child);
     expect(code, errors).toBe(0);

@@ -73,7 +73,9 @@ export class CorrectedSheet {
       );
     };
     // Three copays, such as 15/10/30, must not count as a date.
-    this.notation = { ...inferFrom('number', 'amount', 'price'), order: inferFrom('date').order };
+    const { showsDayFirst: _, ...ofNumbers } = inferFrom('number', 'amount', 'price');
+    const { order, showsDayFirst } = inferFrom('date');
+    this.notation = { ...ofNumbers, order, ...(showsDayFirst && { showsDayFirst }) };
     const values = groupBy(
       corrections.filter(({ value }) => value !== undefined),
       ({ header }) => toPlain(header),

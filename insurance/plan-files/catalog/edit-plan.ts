@@ -14,9 +14,8 @@ import { type CellChange, compareCell } from './compare-cell.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
 import { maxCustomFields } from './custom-cells.ts';
 import { findKeyColumn, type RowKey } from './identify-row.ts';
-import { listNames, quote } from './proposals/phrasing.ts';
+import { listRowDoubts } from './row-doubts.ts';
 import type { SheetRow } from './sheet.ts';
-import { findOrigin } from './slipped-cells.ts';
 
 export interface CatalogRow {
   readonly sheet: CorrectedSheet;
@@ -38,7 +37,17 @@ interface Edit {
 
 const cannotBeRemoved = 'has no value, but cannot be removed from a plan';
 
-export function editPlan(given: CatalogRow, found: Plan, rules: StatedRules): StatedValues {
+export const editPlan = (given: CatalogRow, stored: Plan, rules: StatedRules): StatedValues =>
+  addDoubts(given, applyRow(given, stored, rules), stored);
+
+export const createPlan = (given: CatalogRow, org: string): StatedValues =>
+  addDoubts(given, buildPlan(given, org), undefined);
+
+function addDoubts(given: CatalogRow, values: StatedValues, stored: Plan | undefined): StatedValues {
+  return { ...values, cells: [...values.cells, ...listRowDoubts(given, values.plan, stored)] };
+}
+
+function applyRow(given: CatalogRow, found: Plan, rules: StatedRules): StatedValues {
   const { removesMissing, removesGuess } = rules;
   const { sheet, row } = given;
   const stored = removesGuess && !statesCopay(given, found) ? withoutGuessedCopay(found) : found;
@@ -61,7 +70,7 @@ export function editPlan(given: CatalogRow, found: Plan, rules: StatedRules): St
     draft,
     remaining.filter((edit) => !kept.includes(edit)),
   );
-  const tolerated = sheet.isCompanySheet ? tolerateFaults(given, stored, remaining, faults) : undefined;
+  const tolerated = sheet.isCompanySheet ? tolerateFaults(stored, remaining, faults) : undefined;
   if (listMissingCopays(draft).length > 0) {
     faults.set('planCopay', `${cannotBeRemoved} without benefits`);
     planCopay.put(draft, stored.planCostShares.copay, '');
@@ -96,26 +105,15 @@ function omitOtherHalves(sheet: CorrectedSheet, stored: Plan, edits: readonly Ed
 
 /**
  * Returns the faulty columns that do not hold up their row. A company's sheet has the same unreadable cell every month,
- * which must not block the plan's other changes for good. But a row that has slipped by a column has unreadable cells,
- * too, and its readable ones are wrong. So the row is still held up by a plan-wide amount that has a stored value, and
- * by any sign of a slip, which is added to `faults`.
+ * which must not block the plan's other changes for good. The row is still held up by a plan-wide amount that has a
+ * stored value.
  */
-function tolerateFaults(given: CatalogRow, stored: Plan, edits: readonly Edit[], faults: Faults): Tolerated {
+function tolerateFaults(stored: Plan, edits: readonly Edit[], faults: Faults): Tolerated {
   const tolerated: Tolerated = new Map();
   for (const edit of edits.filter(({ name }) => faults.has(name))) {
     if (!hasValue(edit.column, stored)) tolerated.set(edit.name, { isIgnored: true });
     else if (edit.change.kind !== 'blank' && !isPlanAmount(edit))
       tolerated.set(edit.name, { isIgnored: true, isKept: true });
-  }
-  const keptHeaders = [...tolerated]
-    .filter(([, { isKept }]) => isKept)
-    .flatMap(([name]) => given.sheet.listSources(name).map(({ column }) => column.header));
-  if (keptHeaders.length === 0) return tolerated;
-  for (const edit of edits) {
-    const problem = describeSlip(given, stored, edit, keptHeaders);
-    if (problem === undefined) continue;
-    faults.set(edit.name, problem);
-    tolerated.delete(edit.name);
   }
   return tolerated;
 }
@@ -127,28 +125,7 @@ const hasValue = (column: Column, plan: Plan): boolean =>
 const isPlanAmount = ({ name, column }: Edit): boolean =>
   column.kind === 'amount' && !name.startsWith('service ');
 
-/**
- * Returns the message for a cell that suggests that its row has slipped; undefined for any other cell. A slip nearly
- * always leaves a blank where the plan has a value. If the blank is intended, the row is held up in every import until
- * its unreadable cells can be read. The message must not advise clearing those, because an import that removes missing
- * values would then delete their stored ones.
- *
- * @param keptHeaders the headers of the row's unreadable cells that keep their stored values
- */
-function describeSlip(
-  { sheet, row }: CatalogRow,
-  stored: Plan,
-  { name, change }: Edit,
-  keptHeaders: readonly string[],
-): string | undefined {
-  const advice = 'so the row may have slipped by a column. Correct the row';
-  if (change.kind === 'blank')
-    return `lacks a value that the plan has, while ${listNames([...new Set(keptHeaders)])} cannot be read, ${advice}. If it has not slipped, make each unreadable cell readable, in the sheet or by correcting its value`;
-  const origin = change.kind === 'unreadable' ? findOrigin(sheet, row, name, stored) : undefined;
-  return origin && `is the stored value of ${quote(origin.column.header)}, ${advice}`;
-}
-
-export function createPlan(given: CatalogRow, org: string): StatedValues {
+function buildPlan(given: CatalogRow, org: string): StatedValues {
   const { sheet, row, key } = given;
   if (key.revision !== undefined) {
     const problem =

@@ -56,7 +56,7 @@ test.each([
   const { cells, said, before, after } = await importRows(`Ded,ER,${header}`, rows, { removesMissing: true });
   expect(after).toEqual({ ...before, planCostShares: { ...before.planCostShares, deductible: 750 } });
   expect(cells).toEqual([expect.stringMatching(`row 2, ${header}: .* The stored value is kept\\.$`)]);
-  expect(said).toMatch(/1 plan keeps the stored value of an unreadable cell.*: A\. Check that no cell/);
+  expect(said).toMatch(/1 plan keeps the stored value of an unreadable cell.*: A\./);
 });
 
 test.each(['$0 for three visits / $50', '$25 / $50 by mail', '$25 or more'])(
@@ -79,7 +79,7 @@ test.each(['me', 'colleague'])(
   async (subject) => {
     const result = await importRows('Ded,ER', ['500,$90', '500,$95 or more'], { subject });
     expect(result).toMatchObject({ kind: 'unchanged', cells: [expect.stringContaining('is kept')] });
-    expect(result.said).not.toContain('slipped');
+    expect(result.said).not.toContain('the rest of the row');
   },
 );
 
@@ -102,55 +102,6 @@ test.each([
   expect(after).toEqual(before);
 });
 
-test.each([
-  ['left, into an amount', 'Ded,PCP,OOP,Wording', '500,$20,4000,West', '500,4000,West,'],
-  ['left, from a text', 'Ded,PCP,ER,Wording', '500,$20,$250,West', '500,$250,West,'],
-  ['left, in a short line', 'Ded,PCP,ER,HSA', '500,$20,$250,Yes', '500,$250,Yes'],
-  ['left, with equal neighbors', 'Ded,PCP,ER,HSA,Wording', '500,$20,$250,No,No', '500,$250,No,No,'],
-  ['right, from a text', 'Wording,Ded,OOP,PCP,Memo', 'West,500,4000,$20,', ',West,500,4000,$20'],
-  ['right, from a price', 'Rate,Ded,OOP,PCP,HSA,Memo', '410,500,4000,$20,No,', ',410,500,4000,$20,No'],
-  [
-    'right, with equal neighbors',
-    'Rate,Ded,OOP,PCP,Spec,HSA,Memo',
-    '410,500,4000,$20,$20,No,',
-    ',410,500,4000,$20,$20,No',
-  ],
-  ['right, with new prices', 'Ded,OOP,PCP,HSA,Memo', '500,4000,$20,No,', '500,,4000,$25,No'],
-  ['left, with new prices', 'Ded,HSA,PCP,Spec,ER', '500,No,$20,$40,$250', '500,$25,$45,$300,'],
-  ['left by two', 'Ded,PCP,Spec,ER,HSA,Wording', '500,$20,$40,$250,No,West', '500,$250,No,West,,'],
-  ['left, leaving only a custom field blank', 'Ded,HSA,PCP,Rate', '500,No,$20,410', '500,$25,420,'],
-  ['right by two', 'Ded,PCP,Spec,ER,HSA,Memo', '500,$20,$40,$250,No,', '500,,,$25,$45,$300'],
-  ['right, past the header', 'Ded,OOP,PCP,HSA', '500,4000,$20,No', '500,0,4000,$25,No'],
-])('a row that has slipped %s changes nothing', async (_, header, ...rows) => {
-  for (const removesMissing of [false, true]) {
-    const { before, after } = await importRows(header, rows, { removesMissing });
-    expect(after).toEqual(before);
-  }
-});
-
-test.each([
-  [
-    '500,4000,$20,No,',
-    '500,,4000,$25,No',
-    'OOP: lacks a value that the plan has, while "HSA" cannot be read, so the row may have slipped',
-  ],
-  [
-    '500,4000,$20,No,',
-    '500,4000,No,,',
-    'PCP: "No" is the stored value of "HSA", so the row may have slipped',
-  ],
-])('the row %s is told why it is held up as %s', async (first, second, reason) => {
-  const { kind, cells } = await importRows('Ded,OOP,PCP,HSA,Memo', [first, second]);
-  expect(kind).toBe('kept');
-  expect(cells).toContainEqual(expect.stringContaining(reason));
-});
-
-test('a slipped row that cannot be told from a changed one is named in a warning', async () => {
-  const { kind, said } = await importRows('Ded,PCP,ER,Memo', ['500,$20,$250,Call us', '500,$250,Call us,']);
-  expect(kind).toBe('changed');
-  expect(said).toContain(': A. Check that no cell of those rows has slipped into another column.');
-});
-
 test('a copy of the wording beside its price is no sign of a slip', async () => {
   const rows = ['500,$20,$90,$90', '600,$20,$95 or more,$95 or more', '750,$20,$95 or more,$95 or more'];
   const { after } = await importRows('Ded,PCP,ER,Wording', rows);
@@ -158,47 +109,12 @@ test('a copy of the wording beside its price is no sign of a slip', async () => 
 });
 
 test.each([
-  ['a price', 'PCP', '$20', ''],
-  ['a price that has become a placeholder', 'PCP', '$20', 'N/A'],
-  ['a custom field', 'Wording', 'West', ''],
-  ['half of another pair', 'Visits', '$20 / $40', '$20 / N/A'],
-])('a kept cell holds up its row in every import if %s is blank', async (_, header, former, cell) => {
-  const changed = `750,${cell},$95 or more`;
-  const rows = [`500,${former},$90`, changed, changed];
-  const { kind, cells, after } = await importRows(`Ded,${header},ER`, rows, { removesMissing: true });
-  expect({ kind, deductible: after.planCostShares.deductible }).toEqual({ kind: 'kept', deductible: 500 });
-  expect(cells).toEqual([
-    expect.stringContaining('row 2, ER: "$95 or more"'),
-    expect.stringMatching(
-      `row 2, ${header}: .*while "ER" cannot be read.* make each unreadable cell readable`,
-    ),
-  ]);
-});
-
-test('the message about a blank names each kept cell once', async () => {
-  const rows = ['500,$20 / $40,West,$90', '500,$25 by mail / $50 by mail,,$95 or more'];
-  const { cells } = await importRows('Ded,Visits,Wording,ER', rows);
-  expect(cells).toContainEqual(expect.stringContaining('while "ER" and "Visits" cannot be read'));
-});
-
-test.each([
-  ['in the sheet', '$95', []],
-  ['by correcting its value', '$95 or more', [{ header: 'ER', value: '$95 or more', meaning: '$95' }]],
-])('a row with a blank is applied once its kept cell is made readable %s', async (_, cell, corrections) => {
-  const rows = ['500,$20,$90', '750,,$95 or more', `750,,${cell}`];
-  const options = { removesMissing: true, choices: { given: [...given, ...corrections] } };
-  const { after } = await importRows('Ded,PCP,ER', rows, options);
-  expect(after).toMatchObject({
-    planCostShares: { deductible: 750 },
-    benefits: [{ code: 'emergency-room', copay: 95 }],
-  });
-});
-
-test.each([
-  ['the plan has no value for the blank cell', '500,,$90', '750,,$95 or more'],
-  ['the plan has no value for the unreadable cell', '500,$20,', '750,,$95 or more'],
-])('a blank beside an unreadable cell holds up nothing if %s', async (_, ...rows) => {
-  const { after } = await importRows('Ded,PCP,ER', rows);
+  ['a price', 'Ded,PCP,ER', '500,$20,$90', '750,,$95 or more'],
+  ['half of another pair', 'Ded,Visits,ER', '500,$20 / $40,$90', '750,$20 / N/A,$95 or more'],
+  ['a value that the plan lacks', 'Ded,PCP,ER', '500,,$90', '750,,$95 or more'],
+  ['a price, if the plan has no value for that cell', 'Ded,PCP,ER', '500,$20,', '750,,$95 or more'],
+])('an unreadable cell beside a blank for %s holds up nothing', async (_, header, ...rows) => {
+  const { after } = await importRows(header, rows);
   expect(after.planCostShares.deductible).toBe(750);
 });
 

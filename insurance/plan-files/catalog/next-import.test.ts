@@ -4,7 +4,8 @@ import { MemoryStore } from '../store.fixture.ts';
 import { convertCatalog } from './catalog.fixture.ts';
 import { toDefault } from './review-types.ts';
 
-const defaults = [toDefault('planYear', '2027'), toDefault('planType', 'PPO')];
+const year = toDefault('planYear', '2027');
+const defaults = [year, toDefault('planType', 'PPO')];
 const choices = { given: defaults, isAccepted: true };
 const toCorrections = (meanings) =>
   Object.entries(meanings).map(([header, meaning]) => ({ header, meaning }));
@@ -24,7 +25,11 @@ async function saveColumns(csv, meanings, values = []) {
     given: [...defaults, ...toCorrections(meanings), ...values],
   });
   return async (next, given = []) => {
-    const result = await convertCatalog(next, { saved: addSaved([], reviews[0]), given, isAccepted: true });
+    const result = await convertCatalog(next, {
+      saved: addSaved([], reviews[0]),
+      given: [year, ...given],
+      isAccepted: true,
+    });
     return { ...result.reviews[0], plan: result.plans[0] };
   };
 }
@@ -133,17 +138,34 @@ test('an export of some plans gets no warning about the others', async () => {
   expect(said).not.toContain('lacks');
 });
 
-test.each([{ replaces: true }, { replaces: false }, { subject: 'colleague' }])(
-  'a row with another insurer and name gets a warning with both names, given %j',
-  async (options) => {
-    const { said } = await importTwice(
-      'ID,Carrier,Name,Ded\nA,Elm,Elm Gold,0\nB,Elm,Elm Plus,0\n',
-      'ID,Carrier,Name,Ded\nA,Fir,Fir Basic,300\nB,Elm,Elm Extra,0\n',
-      options,
-    );
-    expect(said).toMatch(/1 stored plan has .* "Elm Gold" from Elm, and its row has "Fir Basic" from Fir\./);
-  },
-);
+test('a saved default year is not used, and the other saved defaults are', async () => {
+  const csv = 'ID,Ded\nA,5';
+  const [first] = (await convertCatalog(csv, choices)).reviews;
+  expect(first.corrections).not.toContainEqual(year);
+  // Saved columns of format 1 may have a year.
+  const saved = [{ headers: first.headers, corrections: [...first.corrections, year] }];
+  expect(await convertCatalog(csv, { saved })).toMatchObject({
+    plans: [],
+    reviews: [{ usesSaved: true, questions: [{ defaultFor: 'planYear' }] }],
+  });
+  expect((await convertCatalog(csv, { saved, given: [toDefault('planYear', '2028')] })).plans).toMatchObject([
+    { planYear: 2028, planType: 'PPO' },
+  ]);
+});
+
+test("a saved first day of coverage is asked about for a later year's plans", async () => {
+  const csv = 'ID,Ded\nA,5';
+  const read = await saveColumns(csv, {}, [toDefault('validFrom', '2027-01-01')]);
+  expect((await read(csv)).plan.validFrom).toBe('2027-01-01');
+  const nextYear = toDefault('planYear', '2028');
+  expect(await read(csv, [nextYear])).toMatchObject({
+    plan: undefined,
+    questions: [{ defaultFor: 'validFrom' }],
+  });
+  expect((await read(csv, [nextYear, toDefault('validFrom', '2028-01-01')])).plan.validFrom).toBe(
+    '2028-01-01',
+  );
+});
 
 test('a new column leaves the answers about the others in force', async () => {
   const read = await saveColumns('ID,Ded,Inpatient\nA,5,60%', {
@@ -165,7 +187,7 @@ test.each(['Emergency', 'ER 2028'])(
     );
     const next = `ID,Ded,${header}\nA,5,${waived}\nB,5,$9`;
     const { questions, warnings, isConfirmed } = await read(next);
-    expect(isConfirmed).toBe(true);
+    expect(isConfirmed).toBe(false);
     expect(warnings).toContainEqual(expect.stringContaining('no longer has "ER"'));
     expect(await read(next, questions[0].answers[0].corrections)).toMatchObject({
       questions: [],
@@ -194,13 +216,13 @@ test('an untitled key column keeps its letter if other untitled columns are empt
     'column E': 'plan',
     ID: 'plan',
   });
-  expect((await read('ID,Ded,,PCP,,\nA,5,,$5,K,note')).plan.objectId).toBe('example.com:K_A:2027');
+  expect((await read('ID,Ded,,PCP,,\nA,5,,$5,K,note')).firstId).toBe('ORG:K_A:2027');
 });
 
 test('a stray number does not get the meaning of an untitled column that is now empty', async () => {
   const read = await saveColumns('ID,Ded,\nA,5,$20', { 'column C': 'benefit primary-care' });
-  const { plan, warnings } = await read('ID,Ded,,,\nA,5,,,412');
-  expect(plan.benefits).toEqual([]);
+  const { columns, warnings } = await read('ID,Ded,,,\nA,5,,,412');
+  expect(columns.at(-1).meaning).toStartWith('custom ');
   expect(warnings).toContainEqual(expect.stringContaining('no longer has "column C"'));
 });
 
@@ -212,13 +234,13 @@ test('an untitled key column that has moved stops the import, and the first answ
   expect((await read(next, questions[0].answers[0].corrections)).plan.objectId).toBe('example.com:K_A:2027');
 });
 
-test('N/A among deductibles with an uncovered half does not stop an import that has a default', async () => {
+test('N/A among deductibles with an uncovered half is asked about, even if there is a default', async () => {
   const { plans, reviews } = await convertCatalog('ID,Ded\nA,$500 / Not Covered\nB,N/A', {
     ...choices,
     given: [...defaults, toDefault('deductible', '100')],
   });
-  expect(reviews[0].questions).toMatchObject([{ isOptional: true, isAwaited: true }]);
-  expect(plans.map(({ planCostShares }) => planCostShares.deductible)).toEqual([500, 100]);
+  expect(reviews[0].questions).toMatchObject([{ text: 'Does "N/A" in "Ded" mean $0?' }]);
+  expect(plans).toEqual([]);
 });
 
 test.each([
@@ -230,7 +252,7 @@ test.each([
     const csv = 'ID,Ded,Cap\nA,5,"$7,000 / Not Covered"';
     const given = [...defaults, ...toCorrections({ Cap: meaning })];
     const named = await convertCatalog(csv, { given, isAccepted: true });
-    const saved = await convertCatalog(csv, { saved: addSaved([], named.reviews[0]) });
+    const saved = await convertCatalog(csv, { saved: addSaved([], named.reviews[0]), given: [year] });
     for (const { plans, said } of [named, saved]) {
       expect(said).toEqual([expect.stringContaining('defaults')]);
       expect(plans[0].planCostShares).toMatchObject({ outOfPocketLimit: 7000 });

@@ -34,9 +34,9 @@ test.each([
   await expect(Array.fromAsync(files.read({ org: 'a' }))).rejects.toThrow('are not confirmed');
 });
 
-test('saved columns need no confirmation, and their defaults are reported each time', async () => {
+test('saved columns need no confirmation, and the defaults are reported each time', async () => {
   const first = await convertCatalog(company, accepted);
-  const again = await convertCatalog(company, { saved: addSaved([], first.reviews[0]) });
+  const again = await convertCatalog(company, { saved: addSaved([], first.reviews[0]), given: [year] });
   expect(listKeys(again)).toEqual(['A1', 'B2']);
   expect(again.plans).toEqual(first.plans);
   expect(again.said).toEqual(['plans.csv is read with these defaults: planYear 2027.']);
@@ -50,7 +50,7 @@ test('a renamed column is asked about again, and keeps its place in the key', as
   });
   expect(listKeys(first)).toEqual(['Medical_A1', 'Dental_B2']);
   const renamed = company.replace('Benefit', 'Segment');
-  const choices = { saved: addSaved([], first.reviews[0]), given: toKeys('Segment') };
+  const choices = { saved: addSaved([], first.reviews[0]), given: [year, ...toKeys('Segment')] };
   expect((await convertCatalog(renamed, choices)).reviews[0].isConfirmed).toBe(false);
   expect(listKeys(await convertCatalog(renamed, { ...choices, isAccepted: true }))).toEqual(listKeys(first));
 });

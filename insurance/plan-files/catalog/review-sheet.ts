@@ -14,7 +14,7 @@ import { parseMeaning } from './meanings.ts';
 import { findAnswered } from './proposals/answers.ts';
 import { listNames } from './proposals/phrasing.ts';
 import { listQuestions } from './proposals/questions.ts';
-import type { CatalogReview, ColumnChoices, Question } from './review-types.ts';
+import { type CatalogReview, type ColumnChoices, isReusable, type Question } from './review-types.ts';
 import type { SettledSheet } from './settle-columns.ts';
 import { type CatalogSheet, listTitles, type SheetColumn, type SheetValue } from './sheet.ts';
 
@@ -38,7 +38,7 @@ export async function reviewSheet(
   return {
     file: nameTable(sheet.table).replace(/,$/, ''),
     headers: listTitles(sheet),
-    corrections,
+    corrections: corrections.filter(isReusable),
     usesSaved,
     columns: samples.map(({ header, values }) => {
       const meaning = meanings.get(header);

@@ -40,19 +40,14 @@ export interface Question {
   readonly answers: readonly Answer[];
   /** The column, such as `planType`, for which giving a default value answers the question. */
   readonly defaultFor?: string;
-  /** Whether the import can go on without an answer. It then reports the rows that it refuses. */
+  /** Whether the import can go on without an answer, because it then stores no wrong value. */
   readonly isOptional?: boolean;
-  /** Whether the web app waits for the answer to an optional question. The command cannot, because scripts run it. */
-  readonly isAwaited?: boolean;
 }
 
-/** Marks a question that the command prints as a note, and that the web app waits for. */
-export const awaited = { isOptional: true, isAwaited: true } as const;
-
-/** Whether the web app waits for the answer. */
-export const needsAnswer = ({ isOptional, isAwaited = false }: Question): boolean => !isOptional || isAwaited;
-
-/** How one sheet is read. Its `corrections` have every column's meaning and the defaults, ready to be saved. */
+/**
+ * How one sheet is read. Its `corrections` are ready to be saved: they have every column's meaning, and all defaults
+ * but the year.
+ */
 export interface CatalogReview extends Review {
   readonly rowCount: number;
   /** The `objectId` of the first plan. If it is built from a key column, `ORG` stands in for the organization. */
@@ -76,3 +71,7 @@ export const toDefault = (name: string, text: string): Correction => ({
   value: name,
   meaning: text,
 });
+
+/** A default year is never saved or reused, or next year's sheet would change this year's plans. */
+export const isReusable = ({ header, value }: Correction): boolean =>
+  header !== defaultHeader || value !== 'planYear';

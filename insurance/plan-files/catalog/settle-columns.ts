@@ -17,7 +17,7 @@ import { isLikeExport } from './detect.ts';
 import { isKey } from './meanings.ts';
 import { listNames } from './proposals/phrasing.ts';
 import { proposeMeanings } from './proposals/propose.ts';
-import { type ColumnChoices, defaultHeader } from './review-types.ts';
+import { type ColumnChoices, defaultHeader, isReusable } from './review-types.ts';
 import { followColumns, type GoneColumn } from './saved-columns.ts';
 import { type CatalogSheet, listTitles } from './sheet.ts';
 
@@ -33,6 +33,8 @@ export interface SettledSheet {
   readonly meanings: ReadonlyMap<string, string>;
   readonly origins: ReadonlyMap<string, Origin>;
   readonly usesSaved: boolean;
+  /** The names of the defaults that were saved, rather than given for this import. */
+  readonly reusedDefaults: ReadonlySet<string>;
   readonly gone: readonly GoneColumn[];
   /** The headers for which nothing was saved. */
   readonly added: ReadonlySet<string>;
@@ -76,7 +78,7 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
   );
 
   const ofColumns = sheet.columns.map(({ header }) => ({ header, meaning: meanings.get(header) ?? ignore }));
-  const ofValues = mergeCorrections(earlier, given).filter(
+  const ofValues = mergeCorrections(earlier.filter(isReusable), given).filter(
     ({ header, value }) => value !== undefined && (header === defaultHeader || headers.has(toPlain(header))),
   );
   const keys = orderKeys(ofColumns.filter(isKey), earlier.filter(isKey));
@@ -91,6 +93,11 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
     meanings,
     origins,
     usesSaved: exact !== undefined,
+    reusedDefaults: new Set(
+      ofValues
+        .filter((each) => each.header === defaultHeader && !given.includes(each))
+        .flatMap(({ value }) => value ?? []),
+    ),
     gone,
     added: new Set(added.map(({ header }) => header)),
     hasLostKey: isKeyShorter && !isKeyGiven && gone.some((column) => column.corrections.some(isKey)),
@@ -104,7 +111,7 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
 }
 
 const headersChanged =
-  'The headers differ from the saved ones, so the columns need to be accepted again. Those that remain keep their saved meanings, and the defaults stay.';
+  'The headers differ from the saved ones, so the columns need to be accepted again. Those that remain keep their saved meanings, and the saved defaults stay.';
 
 /** Names the missing columns, unless as many new ones have their meaning. */
 function describeGone(gone: readonly GoneColumn[], added: readonly Correction[]): string[] {

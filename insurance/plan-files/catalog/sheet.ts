@@ -11,7 +11,7 @@ import { toLetters } from '../../sheets/column-letters.ts';
 import { readBatches } from '../../sheets/header.ts';
 import { hasMostNames } from '../../sheets/joined-tables.ts';
 import { type Notation, NotationFinder } from '../../sheets/notation.ts';
-import { type Cell, isMarked, nameTable, type Place, textOf } from '../../sheets/row.ts';
+import { type Cell, isMarked, nameTable, type Place, type RowDoubt, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import { isTotal } from '../table/group-rows.ts';
 import { removeApostrophe } from './apostrophes.ts';
@@ -41,6 +41,7 @@ export interface SheetRow {
   readonly place: Place;
   /** Whether it has more cells than the header of its CSV file, so that they may be in the wrong columns. */
   readonly isShifted: boolean;
+  readonly doubts?: readonly RowDoubt[] | undefined;
 }
 
 export interface CatalogSheet {
@@ -80,7 +81,7 @@ export async function readSheet(
   const notes: string[] = [];
   const frame = { row: headerRow, columns: new Map(), isHeader: hasMostNames };
   for await (const batch of readBatches(table, frame)) {
-    for (const { cells: written, place } of batch) {
+    for (const { cells: written, place, doubts } of batch) {
       const width = measureWidth(table, written);
       addRow(table, size, Math.max(width, headerWidth));
       // A plan may be named "Total", but then it has other texts, too.
@@ -93,7 +94,7 @@ export async function readSheet(
         .slice(0, width)
         .map((cell) => withoutApostrophe(cell, isCsv))
         .map((cell, at) => (isShifted ? cell : countValue(values[at], cell)));
-      rows.push({ cells, place, isShifted });
+      rows.push({ cells, place, isShifted, doubts });
     }
   }
   const columns = toColumns(titles, values);

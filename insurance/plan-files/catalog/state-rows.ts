@@ -6,16 +6,22 @@ import type { Item } from '../layout.ts';
 import type { StatedPlan } from '../stated-plan.ts';
 import { toComparable } from './cells.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
-import { warnOfDoubtfulCells } from './doubtful-cells.ts';
 import { type CatalogRow, createPlan, editPlan } from './edit-plan.ts';
 import { findKeyColumn, identifyRow } from './identify-row.ts';
-import { listRowWarnings } from './row-warnings.ts';
+import { listLackingColumns } from './lacking-columns.ts';
 
 export function* stateRows(sheets: readonly CorrectedSheet[], org: string): Generator<Item> {
   const rows: CatalogRow[] = [];
   for (const sheet of sheets) {
     for (const text of listNotes(sheet)) yield { kind: 'note', text };
-    for (const text of warnOfDoubtfulCells(sheet)) yield { kind: 'note', text, isWarning: true };
+    const { table } = sheet.sheet;
+    if (sheet.sheet.rows.length === 0) {
+      // A workbook may have an empty sheet beside others, but an empty file is a failed export.
+      const hasOthers = sheets.some(
+        (other) => other.sheet.table.file === table.file && other.sheet.rows.length > 0,
+      );
+      yield { kind: hasOthers ? 'note' : 'gap', text: `${nameTable(table)} has a header, but no plans.` };
+    }
     for (const row of sheet.sheet.rows) {
       const key = identifyRow(sheet, row, org);
       if ('objectId' in key) rows.push({ sheet, row, key });
@@ -28,8 +34,6 @@ export function* stateRows(sheets: readonly CorrectedSheet[], org: string): Gene
 
 function* listNotes({ sheet, defaults }: CorrectedSheet): Generator<string> {
   yield* sheet.notes;
-  if (sheet.rows.length === 0) yield `${nameTable(sheet.table)} has a header, but no plans.`;
-  // Reports the defaults, because a saved default year would silently apply next year's sheet to this year's plans.
   const given = [...defaults].filter(([, text]) => text !== '').map(([name, text]) => `${name} ${text}`);
   if (given.length > 0) yield `${nameTable(sheet.table)} is read with these defaults: ${given.join(', ')}.`;
 }
@@ -39,7 +43,7 @@ function statePlan(first: CatalogRow, others: readonly CatalogRow[], org: string
   return {
     ...first.key,
     isEdit: true,
-    listWarnings: (stored, edited) => listRowWarnings(first, stored, edited),
+    listLackingColumns: (stored, edited) => listLackingColumns(first.sheet, stored, edited),
     values(stored, rules = {}) {
       if (cells.length > 0)
         return { plan: undefined, replaced: undefined, cells, findPlace: () => first.row.place };

@@ -6,7 +6,7 @@ import { toCsv } from '../../sheets/csv.ts';
 import { openFiles } from '../layouts.ts';
 import { MemoryStore } from '../store.fixture.ts';
 import { findColumn } from './columns.ts';
-import { needsAnswer, toDefault } from './review-types.ts';
+import { toDefault } from './review-types.ts';
 
 const defaults = [toDefault('planYear', '2027'), toDefault('planType', 'PPO')];
 const prices = [
@@ -75,7 +75,7 @@ const review = async (csv, choices) => (await openFiles([new File([csv], 'plans.
 /** Gives only answers that are offered, and checks that each of them would settle its question. */
 async function answerQuestions(csv, choices, truth) {
   const reviewed = await review(csv, choices);
-  const question = reviewed.questions.find(needsAnswer);
+  const question = reviewed.questions.find(({ isOptional }) => !isOptional);
   if (question === undefined) return { reviewed, choices };
   const add = ({ corrections }) => ({ ...choices, given: [...choices.given, ...corrections] });
   for (const answer of question.answers)
@@ -86,34 +86,20 @@ async function answerQuestions(csv, choices, truth) {
   return answerQuestions(csv, add(right), truth);
 }
 
-/**
- * Whether a row has both an unreadable price and a blank region where the plan has values, which holds up the row. A
- * first import stores neither of the two.
- */
-function seemsSlipped(former, fresh, columns) {
-  return ['benefit emergency-room', 'custom region (text)'].every((name) => {
-    const { show } = findColumn(name);
-    const isInSheet = columns.some(({ meaning }) => meaning === name);
-    return isInSheet && former !== undefined && show(former) !== undefined && show(fresh) === undefined;
-  });
-}
-
 /** Checks that the output explains each stated value that is not as a first import would store it. */
-function expectReported(stored, fresh, columns, { said, decisions }) {
-  const { cells, notes, warnings = [] } = decisions.find(({ objectId }) => objectId === fresh.objectId);
+function expectReported(stored, fresh, columns, decisions) {
+  const { cells, notes } = decisions.find(({ objectId }) => objectId === fresh.objectId);
   for (const { meaning } of columns.filter((column) => column.meaning !== 'plan')) {
     const name = meaning.replace(' (plan pays)', '');
     const [actual, expected] = [stored, fresh].map(findColumn(name).show);
     if (actual === expected) continue;
     if (expected === undefined && name === 'benefit emergency-room')
       expect(cells).toMatchObject([{ value: unreadable, isKept: true }]);
-    else if (expected === undefined) expect(notes[0].text).toContain(name);
-    else {
-      expect(actual).toStartWith(expected);
-      const term = actual.slice(expected.length).replace(/^,? /, '');
-      expect(warnings.map(({ text }) => text)).toContain(`${name} of ${fresh.objectId} kept "${term}"`);
-      expect(said).toContainEqual(expect.stringContaining('stored terms'));
-    }
+    else
+      expect({ expected, note: notes[0].text }).toEqual({
+        expected: undefined,
+        note: expect.stringContaining(name),
+      });
   }
 }
 
@@ -140,13 +126,14 @@ test.each([1, 14])(
       await first.import({ 'plans.csv': csv }, { choices: { given: [...defaults, ...truth] } });
       expect(Object.keys(first.plans)).toHaveLength(4);
       for (const [key, fresh] of Object.entries(first.plans)) {
-        if (seemsSlipped(before[key], fresh, columns)) {
-          expect(store.plans[key]).toEqual(before[key]);
-          expect(decisions.find(({ objectId }) => objectId === fresh.objectId).cells).toMatchObject([
-            { value: unreadable },
-            { value: '', problem: expect.stringContaining('may have slipped') },
-          ]);
-        } else expectReported(store.plans[key], fresh, columns, { said, decisions });
+        const { cells } = decisions.find(({ objectId }) => objectId === fresh.objectId);
+        // Random prices can look like a slip, if a region has become blank, too.
+        if (cells.some(({ problem }) => problem?.includes('slipped'))) {
+          expect({ plan: store.plans[key], region: fresh.custom?.region }).toEqual({
+            plan: before[key],
+            region: undefined,
+          });
+        } else expectReported(store.plans[key], fresh, columns, decisions);
       }
       const lacking = Object.keys(store.plans).filter((key) => !(key in first.plans));
       expect(Number(/lacks (\d+) stored/.exec(said.join())?.[1] ?? 0)).toBe(lacking.length);

@@ -1,8 +1,10 @@
 import { toState } from '../../../src/plan/states.ts';
+import { toDoubt } from '../../sheets/doubts.ts';
 import { findNotation, readBatches } from '../../sheets/header.ts';
 import { isNull } from '../../sheets/nulls.ts';
 import { type Cell, Row, type TableRow, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
+import { describe } from '../../sheets/unreadable.ts';
 import type { Finding, ReadOptions } from '../layout.ts';
 import { type CmsFile, recognize } from './kinds.ts';
 import { readState, stateOfPlan } from './values.ts';
@@ -41,12 +43,24 @@ export async function* visitRows(
   for await (const batch of readBatches(skipOtherStates(file, states), { ...frame, notation })) {
     for (const written of batch) {
       if (!isChosen(written)) continue;
+      if (written.doubts !== undefined) yield* reportDoubts(file, written);
       const source = withoutNulls(written);
       const row = new Row([source], report);
       file.onRow?.(row, source);
       visit(row, source, cells);
       if (cells.length > 0) yield* cells.splice(0).map((cell): Finding => ({ kind: 'cell', cell }));
     }
+  }
+}
+
+/** The rows of these files depend on each other, so a doubt about one belongs to no single plan, and stops the import. */
+function* reportDoubts({ header }: CmsFile, { cells, place, doubts = [] }: TableRow): Generator<Finding> {
+  for (const { cause, at = 0, problem } of doubts) {
+    const cell = { ...place, column: header.texts[at] ?? '', value: textOf(cells[at]), problem };
+    // A program has written the file, so a valid cell of several lines is as it was meant, and nobody could correct it.
+    yield cause === 'suspect quote'
+      ? { kind: 'note', text: describe(cell) }
+      : { kind: 'cell', cell: toDoubt(cell) };
   }
 }
 

@@ -106,23 +106,26 @@ export const isOfPlan = remember(
 );
 
 /** Whether a column has numbers or dates, whose notation varies between files. */
-export const isMeasured = (name: string): boolean =>
-  [
-    ...amounts,
-    ...amountsPerPerson,
-    'planCopay',
-    ...careCosts,
-    ...prices,
-    'maxCoinsurance',
-    'limit',
-    'validFrom',
-    'validTo',
-  ].includes(name) || readTierColumn(name) !== undefined;
+export const isMeasured = remember(
+  (name) =>
+    [
+      ...amounts,
+      ...amountsPerPerson,
+      'planCopay',
+      ...careCosts,
+      ...prices,
+      'maxCoinsurance',
+      'limit',
+      'validFrom',
+      'validTo',
+    ].includes(name) || readTierColumn(name) !== undefined,
+);
 
 /** Returns what a column with numbers or dates holds, in a plan table or a rate table. */
 export function findCellKind(name: string): CellKind {
   if (name === 'validFrom' || name === 'validTo') return 'date';
-  return name === 'copay' || readTierColumn(name)?.[1] === 'copay' ? 'copay' : 'amount';
+  const isCopay = name === 'copay' || name === 'planCopay' || readTierColumn(name)?.[1] === 'copay';
+  return isCopay ? 'copay' : 'amount';
 }
 
 /** Groups the column names that are not in `knownColumns` by what they contain. */

@@ -1,11 +1,10 @@
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import { CellDoubts } from '../../sheets/doubts.ts';
+import { groupBy } from '../../../src/lib/group-by.ts';
 import type { Frame } from '../../sheets/header.ts';
 import { NotationFinder } from '../../sheets/notation.ts';
 import { type Cell, nameTable, type TableRow, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import {
-  findCellKind,
   findHeaderFaults,
   isMeasured,
   isOfPlan,
@@ -22,7 +21,6 @@ interface GroupedTable {
   readonly table: Table;
   readonly frame: Frame;
   readonly plans: ReadonlyMap<number, number>;
-  readonly doubts: CellDoubts;
 }
 
 /**
@@ -31,14 +29,14 @@ interface GroupedTable {
  *
  * @param needsPlan whether each row must name its plan
  * @param note receives informational messages about the rows
- * @param warn receives warnings about cells that are readable but doubtful
+ * @param onEmpty receives the name of each file that has a header, but no plans
  * @throws {ExplainedError} if no table has a header, if one has unknown columns, or if a row's plan is unclear
  */
 export async function* groupRows(
   tables: readonly Table[],
   needsPlan: boolean,
   note: (text: string) => void,
-  warn = note,
+  onEmpty?: (file: string) => void,
 ): AsyncGenerator<readonly TableRow[]> {
   const grouping = new Grouping(needsPlan, note);
   const grouped: GroupedTable[] = [];
@@ -48,8 +46,8 @@ export async function* groupRows(
     throw new ExplainedError(`${file} has no header with the columns ${requiredColumns.join(', ')}.`);
   }
   const { left, toPlan, notation } = grouping.finish();
-  if (left.length === 0) note(`${tables[0]?.file} has a header, but no plans.`);
-  for (const text of grouped.flatMap(({ doubts }) => doubts.list(notation))) warn(text);
+  for (const [file, own] of groupBy(grouped, ({ table }) => table.file))
+    if (own.every(({ plans }) => plans.size === 0)) onEmpty?.(file);
   const unfinished = new Map<number, TableRow[]>();
   for (const { table, frame, plans } of grouped) {
     for await (const row of readPlanRows(table, { ...frame, notation })) {
@@ -102,10 +100,7 @@ class Grouping {
     }
     const columns = toColumns(table, header.names);
     const frame = { row: header.row, columns, isHeader: isTableHeader };
-    const measured = header.names.flatMap((name, at) =>
-      isMeasured(name) ? [{ name, at, kind: findCellKind(name) }] : [],
-    );
-    const doubts = new CellDoubts();
+    const measured = header.names.flatMap((name, at) => (isMeasured(name) ? at : []));
     const plans = new Map<number, number>();
     let current: Current | undefined;
     let inherited = 0;
@@ -115,10 +110,8 @@ class Grouping {
         this.#note(`${nameTable(table)} row ${number} was skipped because it has totals.`);
         continue;
       }
-      for (const { name, at, kind } of measured) {
+      for (const at of measured)
         if (typeof cells[at] === 'string') this.#notation.add(cells[at], table.delimiter);
-        doubts.add(cells[at], kind, name, place);
-      }
       const next = this.#findPlan(cells, columns, current);
       if (next === undefined) throw new ExplainedError(this.#explain(table, number, current));
       if (next === current) inherited++;
@@ -131,7 +124,7 @@ class Grouping {
         `${nameTable(table)} rows without a plan: ${inherited}. They were assigned to the plan above them. To fill the column in ` +
           'Excel, select it, press F5, choose Special and Blanks, type =, press the Up arrow, and press Ctrl+Enter.',
       );
-    return [{ table, frame, plans, doubts }];
+    return [{ table, frame, plans }];
   }
 
   /** Returns the plan of a row; undefined if the row does not show it. */

@@ -23,9 +23,13 @@ async function* readSimpleTables(tables: readonly Table[], options: ReadOptions)
   const { rates: own, others, findings } = await readRateTables(tables);
   const rates = await shareRates(own, options);
   const note = (text: string) => findings.push({ kind: 'note', text });
-  const warn = (text: string) => findings.push({ kind: 'note', text, isWarning: true });
+  const reportEmpty = (file: string) => {
+    // A workbook that only changes rates may have an empty sheet of plans.
+    const hasRates = [...own.values()].some(({ place }) => place.file === file);
+    findings.push({ kind: hasRates ? 'note' : 'gap', text: `${file} has a header, but no plans.` });
+  };
   const unrated: string[] = [];
-  for await (const rows of others.length > 0 ? groupRows(others, needsPlan, note, warn) : []) {
+  for await (const rows of others.length > 0 ? groupRows(others, needsPlan, note, reportEmpty) : []) {
     yield* findings.splice(0);
     const plan = statePlan(rows, org);
     const key = toPlanKey(plan.id, plan.planYear);

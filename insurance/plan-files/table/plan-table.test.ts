@@ -155,7 +155,7 @@ test.each(['plans.csv', 'plans.xlsx'])(
           ),
         );
         const plans = (await readRows([header, ...cells])).flatMap(
-          (stated) => mergeStated(stated).plan ?? [],
+          (stated) => mergeStated(stated, undefined, { isConfirmed: true }).plan ?? [],
         );
         expect(plans.map(checkPlan)).toEqual(tables.map(() => []));
         const read = await pass(plans, file);

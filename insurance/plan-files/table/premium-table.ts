@@ -9,22 +9,22 @@ import { collect, present } from '../../rules/document/make.ts';
 import type { RatedPlan } from '../../rules/document/match-rates.ts';
 import { mergeRates } from '../../rules/document/merge-rates.ts';
 import { areApart, hasPlaces } from '../../rules/document/rate-places.ts';
-import { listCounties, type StatedRates } from '../../rules/document/stated-rates.ts';
+import { areSameRates, listCounties, type StatedRates } from '../../rules/document/stated-rates.ts';
 import { familyTiers } from '../../rules/rating/household.ts';
 import { ageBands, type Rate } from '../../rules/rating/premium.ts';
 import { readAmount, readDay, readRatingArea, readText, readWhole, readYear } from '../../sheets/cells.ts';
-import { CellDoubts } from '../../sheets/doubts.ts';
 import { findHeader, findNotation, type Header, readRows, squash } from '../../sheets/header.ts';
 import type { Notation } from '../../sheets/notation.ts';
 import { nameTable, type Place, Row, type TableRow, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import type { Finding } from '../layout.ts';
 import { type ChangeRates, toFaultCell } from '../stated-plan.ts';
-import { findCellKind, isTableHeader } from './columns.ts';
+import { isTableHeader } from './columns.ts';
 import { isTotal } from './group-rows.ts';
 import { checkCounties, readCounties, readParts, readPlaces } from './place-cells.ts';
 import { readRevision } from './plan-rows.ts';
 import { premiumColumns, rateColumns, rateWords } from './premium-rows.ts';
+import { doubtRow, type TableDoubt } from './table-doubts.ts';
 
 /** What rate tables say about a plan. */
 export interface TableRates {
@@ -78,10 +78,6 @@ export async function readRateTables(tables: readonly Table[]) {
     }
     const frame = { row: header.row, columns: toColumns(table, header), isHeader: isTableHeader };
     const notation = await findNotation(table, frame, isRateOrDate);
-    const measured = [...frame.columns].flatMap(([name, at]) =>
-      isRateOrDate(name) ? { name, at, kind: findCellKind(name) } : [],
-    );
-    const doubts = new CellDoubts();
     let isEmpty = true;
     for await (const each of readRows(table, { ...frame, notation })) {
       isEmpty = false;
@@ -96,14 +92,12 @@ export async function readRateTables(tables: readonly Table[]) {
       const id = row.require('plan', readText);
       const year = row.require('planYear', readYear);
       if (id === undefined || year === undefined) continue;
-      for (const { name, at, kind } of measured) doubts.add(each.cells[at], kind, name, each.place);
       findings.push(...checkCounties(each, counties));
       const planYear = String(year);
       const known = plans.get(toPlanKey(id, planYear));
       if (known === undefined) plans.set(toPlanKey(id, planYear), { id, planYear, rows: [each] });
       else known.rows.push(each);
     }
-    for (const text of doubts.list(notation)) findings.push({ kind: 'note', text, isWarning: true });
     if (isEmpty) findings.push({ kind: 'gap', text: `${nameTable(table)} has a header, but no rates.` });
   }
   const rates = new Map<string, TableRates>();
@@ -111,7 +105,8 @@ export async function readRateTables(tables: readonly Table[]) {
   return { rates, others, findings };
 }
 
-const isRateOrDate = (name: string): boolean => /^valid/.test(name) || rateColumns.includes(name);
+const ratesAndDates = new Set(['validFrom', 'validTo', ...rateColumns]);
+const isRateOrDate = (name: string): boolean => ratesAndDates.has(name);
 
 function toColumns(table: Table, { texts }: Header): ReadonlyMap<string, number> {
   const columns = new Map<string, number>();
@@ -152,7 +147,8 @@ function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, .
     splitByPlace(ofPeriod).flatMap((same) => {
       const rates = readRates(new Row(same, report), period);
       const isAreaWide = same.length > 1 && !same.map(readPlaces).every(hasPlaces);
-      return rates === undefined ? [] : [{ ...rates, isAreaWide, place: same[0].place }];
+      const doubts = same.flatMap((row) => doubtRow(row, isRateOrDate));
+      return rates === undefined ? [] : [{ ...rates, isAreaWide, place: same[0].place, doubts }];
     }),
   );
   return {
@@ -174,11 +170,31 @@ function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, .
         });
         return false;
       });
-      const { premiums, missing, faults } = mergeRates(plan, inState, rules);
+      const undoubted = inState.filter((rates) => {
+        const open = rules.isConfirmed ? [] : rates.doubts.filter((doubt) => !isStored(doubt, rates, plan));
+        refused.push(...open.map(({ cell }) => ({ ...cell, plan: id })));
+        return open.length === 0;
+      });
+      const { premiums, missing, faults } = mergeRates(plan, undoubted, rules);
       for (const fault of faults) refused.push(toFaultCell(fault.rates.place, id, fault));
       return { premiums, missing, cells: [...cells, ...refused] };
     },
   };
+}
+
+/** Whether a doubt is about a date that the plan's rates already have, or about a row that would not change them. */
+function isStored({ cause, names }: TableDoubt, rates: StatedRates, plan: RatedPlan): boolean {
+  // A rate table has no text in which a quotation mark could be meant.
+  if (cause === 'stray quote' || cause === 'suspect quote') return false;
+  const [date] = names;
+  if (
+    cause === undefined &&
+    (date === 'validFrom' || date === 'validTo') &&
+    plan.premiums?.some((premium) => premium[date] === rates[date])
+  )
+    return true;
+  const { premiums } = mergeRates(plan, [rates], { removesMissing: false, isConfirmed: true });
+  return areSameRates(premiums, plan.premiums);
 }
 
 /** Gives each row of a period its own group if all rows name places and none overlap. Otherwise, returns one group. */

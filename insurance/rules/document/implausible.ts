@@ -33,3 +33,21 @@ export function doubtDeductible(name: Deductible, plan: Plan, stored: Plan | und
   if (deductible === before?.[name] && maximum === before[maximums[name]]) return undefined;
   return `is above the out-of-pocket maximum of ${toMoney(maximum)}`;
 }
+
+type Identity = { readonly [Name in 'planName' | 'issuer']?: string | undefined };
+
+const toLoose = (text: string): string =>
+  text
+    .normalize()
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\d]/gu, '');
+
+/** Doubts a plan's name if its insurer changes, too. A key may be unique only within one insurer, as in Medicare. */
+export function doubtIdentity(plan: Identity, stored: Identity | undefined): string | undefined {
+  const differs = (name: keyof Identity) => {
+    const [now, before] = [plan[name], stored?.[name]];
+    return now !== undefined && before !== undefined && toLoose(now) !== toLoose(before);
+  };
+  if (!differs('planName') || !differs('issuer')) return undefined;
+  return `from ${plan.issuer} would replace "${stored?.planName}" from ${stored?.issuer}. If they are different plans, each needs a key of its own`;
+}

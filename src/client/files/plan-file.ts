@@ -27,6 +27,8 @@ export class PlanFile {
   #lastMark: { readonly complete?: boolean } | undefined;
   /** Whether the file begins an array, and does not end it. Known when all lines were read. */
   isUnclosed?: boolean;
+  /** Whether the whole file has no plan. Known when all lines were read. */
+  isEmpty: boolean;
 
   /**
    * @param offset the `end` of the line after which to continue, in a file with the same contents
@@ -38,6 +40,7 @@ export class PlanFile {
     this.#offset = offset;
     this.#maxBytes = maxBytes;
     this.#encoding = encoding;
+    this.isEmpty = offset === 0;
   }
 
   /**
@@ -82,6 +85,7 @@ export class PlanFile {
       // A comma on a line of its own leaves a blank line. Skip it, because the API returns no result for blank lines.
       if (bytes?.every(isBlank)) continue;
       if (this.#isMark(bytes)) continue;
+      this.isEmpty = false;
       const origin = line.origin && { ...line.origin, firstLine: this.#skippedLines + line.origin.firstLine };
       yield { ...line, bytes, ...(origin && { origin }) };
     }
@@ -127,7 +131,7 @@ export class PlanFile {
   }
 }
 
-/** The rest of a warning, after the file's name or "The file". It is not an error, because all plans may be there. */
+/** The rest of a message, after the file's name or "The file". */
 export const unclosedArray =
   'may be cut off: its array has no "]" after the last plan. Get the file again, or add the bracket if no plan is missing.';
 

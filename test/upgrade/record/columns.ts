@@ -64,7 +64,7 @@ const listOptions = (sheet: Sheet): string[] =>
   Object.entries(choices[sheet]).flatMap(([name, texts]) => texts.flatMap((text) => [`--${name}`, text]));
 
 /**
- * Records the corrections file that a release saves, and the plans that it then makes with that file alone. Needs the
+ * Records the corrections file that a release saves, and the plans that it then makes with that file. Needs the
  * recording of the release's published folder.
  *
  * @param dev runs a command of the release
@@ -79,7 +79,9 @@ export function recordColumns(release: Release, dev: (...args: string[]) => unkn
       copyFileSync(toSheetPath(sheet), copy);
       const command = ['import', copy, '--org', importOrg, '--corrections', saved, '--out'];
       dev(...command, join(top, `${sheet}.ndjson`), '--accept-columns', ...listOptions(sheet));
-      dev(...command, toPlansPath(release, sheet));
+      // The default year is not saved.
+      const year = sheet === 'medical' ? ['--default', 'planYear=2027'] : [];
+      dev(...command, toPlansPath(release, sheet), ...year);
     }
     writeFiles(site, readRecorded('folders', release.site).files);
     const quote = [

@@ -38,6 +38,8 @@ const strictTable = {
 };
 const singleComma = { because: 'only a whole file can show that it has decimal commas' };
 
+const showsDay = (value: string) => ({ value, because: 'the cell shows the day at once' });
+
 const cases: readonly Case[] = [
   { kind: 'amount', cell: '$1,500', value: 1500 },
   { kind: 'amount', cell: '1.500', says: 'may be 1500 or 1.5' },
@@ -72,7 +74,6 @@ const cases: readonly Case[] = [
     kind: 'amount',
     cell: '$15,00',
     beside: ['$20.50'],
-    value: 15,
     says: 'has a decimal comma',
     editor: singleComma,
   },
@@ -94,8 +95,7 @@ const cases: readonly Case[] = [
     cell: '0.2',
     says: unrecognized,
     table: {
-      value: '$0.20 copay',
-      says: 'is read as a copay of $0.20',
+      says: 'would be a copay of $0.20',
       because: 'its column is only for copays',
     },
     editor: { value: '$0.20 copay', because: 'it replaces a copay, and the cell shows the result at once' },
@@ -107,13 +107,19 @@ const cases: readonly Case[] = [
   { kind: 'price', cell: 'No charge~ after deductible~', says: marked },
   { kind: 'price', cell: '~$20~ copay', says: marked },
   { kind: 'price', cell: '~Not~ Covered', says: marked },
-  { kind: 'price', cell: '~$20 copay~', value: '$20 copay' },
+  { kind: 'price', cell: '~$20 copay~', says: 'is struck out' },
 
   { kind: 'date', cell: '4/1/27', value: '2027-04-01' },
-  { kind: 'date', cell: '7/1/98', value: '2098-07-01', says: 'is read as a day in 2098' },
-  { kind: 'date', cell: '1-Jul-98', beside: ['7/1/99'], value: '2098-07-01', says: 'has 1 more such cell' },
+  { kind: 'date', cell: '7/1/98', says: 'would be a day in 2098', editor: showsDay('2098-07-01') },
+  { kind: 'date', cell: '1-Jul-98', says: 'would be a day in 2098', editor: showsDay('2098-07-01') },
   { kind: 'date', cell: '7/1/2098', value: '2098-07-01' },
-  { kind: 'date', cell: '4.1.2027', beside: ['12/31/2027'], value: '2027-01-04', says: 'write 2027-04-01' },
+  {
+    kind: 'date',
+    cell: '4.1.2027',
+    beside: ['12/31/2027'],
+    says: 'may mean 2027-04-01',
+    editor: showsDay('2027-01-04'),
+  },
   { kind: 'date', cell: '4.1.2027', beside: ['31.12.2027'], value: '2027-01-04' },
   { kind: 'date', cell: '2027-12-31T23:59:59Z', value: '2027-12-31' },
 
@@ -130,8 +136,7 @@ const cases: readonly Case[] = [
   {
     kind: 'custom date',
     cell: '2026-08-14T21:30:00Z',
-    value: '2026-08-14',
-    says: 'is read without its time',
+    says: 'would lose its time',
     editor: { value: '2026-08-14T21:30:00Z', because: 'a stored date is a text' },
   },
 ];
@@ -209,7 +214,9 @@ for (const each of cases) {
       test(toTitle(reader), async () => {
         const { value, says } = each[reader] ?? each;
         const { plans, said } = await importCells(reader, kind[reader], [cell, ...beside]);
-        expect({ value: toComparable(kind.field.read(plans[0])), said }).toEqual({
+        const plan = plans.find(({ objectId }) => objectId.includes(':P0:'));
+        const messages = said.filter((text) => !text.includes('Striking out removes nothing'));
+        expect({ value: plan && toComparable(kind.field.read(plan)), said: messages }).toEqual({
           value,
           said: says === undefined ? [] : [expect.stringContaining(says)],
         });
@@ -390,13 +397,4 @@ test('a CMS benefit with a partly struck-out price is not taken for an earlier o
   };
   expect([read('$4060'), read(toMarked('$4060', '60'))]).toEqual([4060, undefined]);
   expect(unreadable).toMatchObject([{ column: 'CopayInnTier1' }]);
-});
-
-test('a rate table gets the same warnings about its dates', async () => {
-  const { said } = await convertFiles({
-    'rates.csv': 'plan,planYear,ratingArea,counties,validFrom,age 0\nP,2027,1,48201,4.1.2027,300\n',
-  });
-  expect(said).toContainEqual(
-    expect.stringContaining('row 2, validFrom: "4.1.2027" is read with the day first'),
-  );
 });

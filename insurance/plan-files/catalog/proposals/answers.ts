@@ -9,6 +9,9 @@ import type { Answer } from '../review-types.ts';
 import type { SheetColumn } from '../sheet.ts';
 import { proposeType } from './custom-type.ts';
 
+/** An answer needs one correction for each distinct cell text. Texts beyond this limit are left for a later round. */
+export const maxCorrectedValues = 50;
+
 export const listHeaders = (sources: readonly Source[]): string[] => [
   ...new Set(sources.map(({ column }) => column.header)),
 ];

@@ -8,7 +8,7 @@ import { textOf } from '../../../sheets/row.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { writeMeaning } from '../meanings.ts';
 import { readCatalogPrice } from '../prices.ts';
-import { type Answer, awaited, type Question } from '../review-types.ts';
+import type { Answer, Question } from '../review-types.ts';
 import type { SheetColumn, SheetRow } from '../sheet.ts';
 import { listHeaders, listTargets } from './answers.ts';
 import { matchCost, matchFields } from './match-header.ts';
@@ -93,7 +93,7 @@ function askAboutPartialKey(corrected: CorrectedSheet, keys: readonly Source[]):
   const text =
     `The key is ${listNames(headers)}, but the sheet also has ${listNames(parts.map(({ header }) => header))}. ` +
     `If another plan can have the same key in a later file, it would replace this one. ${secondIds}`;
-  return [{ text, headers, answers: choices.map((added) => toKeyAnswer(corrected, added)), ...awaited }];
+  return [{ text, headers, answers: choices.map((added) => toKeyAnswer(corrected, added)) }];
 }
 
 /**

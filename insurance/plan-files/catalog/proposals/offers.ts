@@ -1,16 +1,14 @@
 /** Offers columns of a sheet as the source of a required value, which would otherwise need one default for all rows. */
-import { count } from '../../../../src/lib/count.ts';
 import { readAmount } from '../../../sheets/cells.ts';
-import { textOf } from '../../../sheets/row.ts';
 import { findTypeInName } from '../cell-parts.ts';
 import { isEmpty, splitPair, takeHalf } from '../cells.ts';
 import type { CorrectedSheet } from '../corrected-sheet.ts';
 import { typeFromName, writeMeaning } from '../meanings.ts';
-import type { Answer, Question } from '../review-types.ts';
+import type { Answer } from '../review-types.ts';
 import type { SheetColumn } from '../sheet.ts';
 import { listCustomColumns, listTargets } from './answers.ts';
 import { withWords } from './candidate.ts';
-import { listNames, quote } from './phrasing.ts';
+import { quote } from './phrasing.ts';
 import { isReadable, listTexts, measure } from './values.ts';
 import { hasAny, type Words } from './words.ts';
 
@@ -58,7 +56,7 @@ function offerDeductibles(corrected: CorrectedSheet): Answer[] {
 }
 
 /** Finds the name column, or else the key column, in which some cell contains a plan type, as `Elm Gold HMO` does. */
-function findTypedNames(corrected: CorrectedSheet): SheetColumn | undefined {
+export function findTypedNames(corrected: CorrectedSheet): SheetColumn | undefined {
   return [...corrected.listSources('planName'), ...corrected.listSources('plan')].find(
     ({ column, target }) => target.half === undefined && listTexts(column).some(findTypeInName),
   )?.column;
@@ -69,22 +67,4 @@ function offerTypeInName(corrected: CorrectedSheet): Answer[] {
   if (header === undefined) return [];
   const meaning = writeMeaning([...listTargets(corrected, header), typeFromName]);
   return [{ label: "Take the type from each plan's name", corrections: [{ header, meaning }] }];
-}
-
-/**
- * Points out plan names that contradict the default type. The question is optional, since the user chose the default.
- */
-export function askAboutDefaultType(corrected: CorrectedSheet): Question[] {
-  const given = corrected.defaults.get('planType');
-  const column = given ? findTypedNames(corrected) : undefined;
-  if (!given || column === undefined) return [];
-  // A dental DPPO is a PPO, too.
-  const findKind = (text: string) => findTypeInName(text)?.replace(/^D/, '');
-  const names = corrected.sheet.rows
-    .filter((row) => isEmpty(corrected.cell(row, 'planType')))
-    .map(({ cells }) => textOf(cells[column.at]))
-    .filter((name) => findKind(name) !== undefined && findKind(name) !== findKind(given));
-  if (names.length === 0) return [];
-  const text = `New plans get the default type ${quote(given)}, but ${count(names.length, 'name has', 'names have')} another: ${listNames(names)}.`;
-  return [{ text, headers: [], answers: offerColumns(corrected, 'planType'), isOptional: true }];
 }

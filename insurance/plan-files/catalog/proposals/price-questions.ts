@@ -6,7 +6,7 @@ import { findCellNotation, isEmpty, isFault, readCell } from '../cells.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { type Target, terms } from '../meanings.ts';
 import { readBareNumber, readCatalogPrice, writeCatalogPrice, writePercent } from '../prices.ts';
-import { type Answer, awaited, type Question } from '../review-types.ts';
+import type { Answer, Question } from '../review-types.ts';
 import { changeTargets, findAnswered, listHeaders, replaceValues, toCustomField } from './answers.ts';
 import { listExamples, listNames, quote } from './phrasing.ts';
 import { listTexts } from './values.ts';
@@ -232,11 +232,7 @@ function askWhoPaysCoinsurance(
   });
   if (!isDoubtful) return [];
   const asShares = foreign.map((each) => ({ ...each, shares: [...each.shares, ...each.coinsurances] }));
-  return askWhoPays(corrected, asShares, chosen).map((question) => ({
-    ...question,
-    text: `${question.text} Without an answer, the member pays them.`,
-    ...awaited,
-  }));
+  return askWhoPays(corrected, asShares, chosen);
 }
 
 /** `Orthodontia: $1,500` and `Skilled nursing: 60` are more often limits than copays. */
@@ -301,11 +297,7 @@ function askAboutPercentHeader(corrected: CorrectedSheet, all: readonly Prices[]
       !bare.some(isFraction) &&
       bare.some(({ number }) => number <= 100),
   );
-  return toUnitQuestion(corrected, open).map((question) => ({
-    ...question,
-    text: `${question.text} Without an answer, they are dollars.`,
-    ...awaited,
-  }));
+  return toUnitQuestion(corrected, open);
 }
 
 function toUnitQuestion(corrected: CorrectedSheet, open: readonly Prices[]): Question[] {

@@ -140,7 +140,7 @@ test('a coinsurance of 0% beside a deductible raises a question, except for prev
 test('a value that all plans lack stops the import, and one that only some lack does not', async () => {
   const { reviews } = await accept('ID,Plan type,Rx ded\nA,PPO,50\nB,,50', []);
   expect(reviews[0].questions).toMatchObject([
-    { text: '2 plans have no year.', defaultFor: 'planYear', isOptional: false },
+    { text: expect.stringContaining('2 plans have no year.'), defaultFor: 'planYear', isOptional: false },
     { text: expect.stringContaining('"Rx ded" is only for drugs'), isOptional: false },
     { defaultFor: 'planType', isOptional: true },
   ]);
@@ -166,14 +166,18 @@ test.each([
 test.each([
   ['$389.50', 389.5],
   ['1/31/2027', '2027-01-31'],
-  ['Y', true],
-])('a question names the one cell that turns a column of values like %s into text', async (text, value) => {
+])('one TBD among values like %s stops the import until either answer', async (text, value) => {
   const csv = `ID,Ded,Extra\nA,5,${text}\nB,5,${text}\nC,5,TBD\nD,5,N/A`;
-  const [{ questions }] = (await accept(csv)).reviews;
-  expect(questions).toMatchObject([{ text: expect.stringContaining('because of "TBD".'), isOptional: true }]);
-  const { plans, reviews } = await accept(csv, [...defaults, ...questions[0].answers[0].corrections]);
-  expect(plans.map(({ custom }) => custom?.extra)).toEqual([value, value, undefined, undefined]);
-  expect(reviews[0].warnings.at(-1)).toStartWith('1 cell is unreadable, in "Extra".');
+  expect((await accept(csv)).reviews[0].questions[0].text).toContain('but also "TBD".');
+  const listValues = async (label) => (await answer(csv, label)).map(({ custom }) => custom?.extra);
+  expect(await listValues('As ')).toEqual([value, value, undefined, undefined]);
+  expect(await listValues('As text')).toEqual([text, text, 'TBD', 'N/A']);
+});
+
+test('one TBD among yes and no gets only a note', async () => {
+  expect((await accept('ID,Ded,Extra\nA,5,Y\nB,5,N\nC,5,TBD')).reviews).toMatchObject([
+    { isConfirmed: true, questions: [{ isOptional: true }] },
+  ]);
 });
 
 const costs = (planCostShares) => ({ planCostShares });
@@ -209,17 +213,14 @@ test.each([
   ],
   ['Contract ID,Plan ID\nH1,001', [key('H1_001'), key('001')]],
   ['Carrier,Plan ID\nElm,1', [key('Elm_1'), key('1')]],
-])(
-  'the sheet %j is imported without an answer, and each answer settles its question',
-  async (csv, results) => {
-    const [{ questions, isConfirmed }] = (await accept(csv)).reviews;
-    expect({ questions, isConfirmed }).toMatchObject({ questions: [{ isAwaited: true }], isConfirmed: true });
-    const answered = await Promise.all(
-      questions[0].answers.map(({ corrections }) => accept(csv, [...defaults, ...corrections])),
-    );
-    expect(answered).toMatchObject(results.map((plan) => ({ plans: [plan], reviews: [{ questions: [] }] })));
-  },
-);
+])('the sheet %j stops the import, and each answer settles its question', async (csv, results) => {
+  const [{ questions, isConfirmed }] = (await accept(csv)).reviews;
+  expect({ questions, isConfirmed }).toMatchObject({ questions: [{}], isConfirmed: false });
+  const answered = await Promise.all(
+    questions[0].answers.map(({ corrections }) => accept(csv, [...defaults, ...corrections])),
+  );
+  expect(answered).toMatchObject(results.map((plan) => ({ plans: [plan], reviews: [{ questions: [] }] })));
+});
 
 test.each([
   ['two columns that agree', 'ID,Ded,Medical Ded\nA,$500,500'],
@@ -262,10 +263,33 @@ test('the deductible and the type that a sheet has are offered before a default'
   ]);
 });
 
-test('a default type wins, and the names that contradict it are reported', async () => {
-  const { reviews, plans } = await accept('ID,Name\nA,Elm HMO\nB,Elm PPO\nC,Elm HMO or EPO');
-  expect(plans.map(({ planType }) => planType)).toEqual(['PPO', 'PPO', 'PPO']);
-  expect(reviews[0].questions[0].text).toEndWith('1 name has another: "Elm HMO".');
+test.each([
+  ['Take the type', ['HMO', 'PPO', 'PPO']],
+  ['Use "PPO"', ['PPO', 'PPO', 'PPO']],
+])(
+  'a name that contradicts the default type stops the import until the answer "%s"',
+  async (label, types) => {
+    const csv = 'ID,Name\nA,Elm HMO\nB,Elm PPO\nC,Elm HMO or EPO';
+    expect((await accept(csv)).reviews[0].questions[0].text).toEndWith('1 name has another: "Elm HMO".');
+    expect((await answer(csv, label)).map(({ planType }) => planType)).toEqual(types);
+  },
+);
+
+test('keeping the default type for one name does not answer for another', async () => {
+  const [{ questions }] = (await accept('ID,Name,Type\nA,Elm HMO,\nB,Oak,EPO')).reviews;
+  expect(questions).toMatchObject([{ text: expect.stringContaining('fill in those types'), answers: [{}] }]);
+  const given = [...defaults, ...questions[0].answers[0].corrections];
+  const { reviews } = await accept('ID,Name,Type\nA,Elm HMO,\nB,Oak,EPO\nC,Fir POS,', given);
+  expect(reviews[0].questions[0].text).toContain('1 name has another: "Fir POS".');
+});
+
+test.each([
+  ['Store only the dates', '2026-08-14'],
+  ['Keep the times', '8/14/2026 9:30 PM'],
+])('a custom date with a time stops the import until the answer "%s"', async (label, approved) => {
+  expect(await answer('ID,Ded,Approved\nA,5,8/14/2026 9:30 PM', label)).toMatchObject([
+    { custom: { approved } },
+  ]);
 });
 
 test('only one question at a time offers meanings for a column, and the answers add up', async () => {

@@ -4,24 +4,21 @@ import { count } from '../../../../src/lib/count.ts';
 import { toPlain } from '../../../people-files/census/corrections.ts';
 import { isNull } from '../../../sheets/nulls.ts';
 import { type Cell, textOf } from '../../../sheets/row.ts';
-import { isUncoveredHalf } from '../cell-parts.ts';
-import { isEmpty, readCell, takeHalf } from '../cells.ts';
-import { parseCustomHeader } from '../columns.ts';
+import { isEmpty } from '../cells.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
-import { customTypes, readQuantity } from '../custom-cells.ts';
-import { awaited, needsAnswer, type Question, toDefault } from '../review-types.ts';
+import { type Question, toDefault } from '../review-types.ts';
 import type { SettledSheet } from '../settle-columns.ts';
-import { changeTargets, findAnswered, listHeaders } from './answers.ts';
-import { proposeType } from './custom-type.ts';
+import { findAnswered, listHeaders } from './answers.ts';
+import { askAboutDefaultDates, askAboutDefaultType } from './default-questions.ts';
 import { askAboutNines, askAboutSideColumns } from './doubts.ts';
 import { askAboutKey } from './key-questions.ts';
-import { askAboutDefaultType, offerColumns } from './offers.ts';
+import { offerColumns } from './offers.ts';
 import { listNames, quote } from './phrasing.ts';
 import { askAboutPrices } from './price-questions.ts';
 import { askAboutLostKey, askAboutNewColumns } from './renamed-questions.ts';
 import { askAboutRivals } from './rival-questions.ts';
 import { takeTurns } from './take-turns.ts';
-import { isReadable, listFilled, most } from './values.ts';
+import { askAboutType } from './type-questions.ts';
 
 /** The values that a new plan needs besides its key, each with the noun that questions use for it. */
 const requiredValues = { planYear: 'year', planType: 'type', deductible: 'deductible' };
@@ -40,11 +37,8 @@ export function listQuestions(settled: SettledSheet): Question[] {
     ...askAboutPrices(corrected, chosen),
     ...askAboutSideColumns(corrected, chosen),
     ...askAboutDefaultType(corrected),
-    ...sources.flatMap((source) =>
-      chosen.has(source.column.header)
-        ? []
-        : [...askAboutMixture(corrected, source), ...askAboutText(corrected, source)],
-    ),
+    ...askAboutDefaultDates(settled),
+    ...sources.flatMap((source) => (chosen.has(source.column.header) ? [] : askAboutType(corrected, source))),
   ];
   // A column with several meanings may raise the same question for each.
   const distinct = [...new Map(questions.map((question) => [question.text, question])).values()];
@@ -53,8 +47,7 @@ export function listQuestions(settled: SettledSheet): Question[] {
 }
 
 const byUrgency = (a: Question, b: Question): number =>
-  Number(a.isOptional ?? false) - Number(b.isOptional ?? false) ||
-  Number(needsAnswer(b)) - Number(needsAnswer(a));
+  Number(a.isOptional ?? false) - Number(b.isOptional ?? false);
 
 function askForDefault(corrected: CorrectedSheet, name: string, noun: string): Question[] {
   const { defaults, sheet } = corrected;
@@ -73,7 +66,8 @@ function askForDefault(corrected: CorrectedSheet, name: string, noun: string): Q
     `${count(lacking, 'plan')} ${lacking === 1 ? 'has' : 'have'} no ${noun}.`,
     forDrugs.length > 0 &&
       `${listNames(forDrugs)} is only for drugs, and cannot stand in for a medical deductible.`,
-    isOptional && 'Without one, a new plan is refused.',
+    isOptional && `Without one, ${name === 'planYear' ? 'a row' : 'a new plan'} is refused.`,
+    name === 'planYear' && 'A default year is not saved, so give it with each import.',
   ];
   const onlyUpdate = { label: 'Only update stored plans', corrections: [toDefault(name, '')] };
   return [
@@ -94,18 +88,6 @@ function mayMeanZero(cell: Cell): boolean {
   );
 }
 
-/**
- * Whether the deductible has a default, and its column has a pair such as `$1,500 / Not Covered`. Such a column can be
- * imported as a custom field, so a question about it does not stop a script.
- */
-function hasDefaultBesideUncovered({ defaults }: CorrectedSheet, { values }: Source['column']): boolean {
-  const other = { name: 'out-of-network deductible', half: 1 } as const;
-  return (
-    defaults.has('deductible') &&
-    [...values.values()].some(({ cell }) => isUncoveredHalf(takeHalf(cell, other.half, other.name), other))
-  );
-}
-
 /** Asks whether `N/A` or `None` means $0. `N/A` is a deductible of 0 in one file, and an unknown one in another. */
 function askAboutZero(corrected: CorrectedSheet, { column, target, take }: Source): Question[] {
   const isRequired = target.name === 'deductible';
@@ -120,69 +102,15 @@ function askAboutZero(corrected: CorrectedSheet, { column, target, take }: Sourc
   });
   const { header } = column;
   const values = [...new Map(texts.map((text) => [toPlain(text), text])).values()];
-  const isAwaited = isRequired && hasDefaultBesideUncovered(corrected, column);
   return values
     .filter((value) => !isAnswered(value))
     .map((value) => ({
-      text: `Does ${quote(value)} in ${quote(header)} mean $0?${isRequired && !isAwaited ? '' : ' Otherwise, it counts as a blank.'}`,
+      text: `Does ${quote(value)} in ${quote(header)} mean $0?${isRequired ? '' : ' Otherwise, it counts as a blank.'}`,
       headers: [header],
       answers: [
         { label: 'Yes, $0', corrections: [{ header, value, meaning: '0' }] },
         { label: 'No, it is unknown', corrections: [{ header, value, meaning: '' }] },
       ],
-      ...(isAwaited ? awaited : { isOptional: !isRequired }),
+      isOptional: !isRequired,
     }));
-}
-
-function askAboutMixture(corrected: CorrectedSheet, source: Source): Question[] {
-  const custom = parseCustomHeader(source.target.name);
-  if (custom?.type !== 'number') return [];
-  const { header, values } = source.column;
-  // Zeros are left out, because 0 and 0% are the same number.
-  const texts = [...values.values()]
-    .map(({ cell }) => source.take(cell))
-    .filter((cell) => readCell(cell, readQuantity, corrected.notation).value)
-    .map(textOf);
-  const percentage = texts.find((text) => text.includes('%'));
-  const other = texts.find((text) => !text.includes('%'));
-  if (percentage === undefined || other === undefined) return [];
-  const readAs = (label: string, type: string) => ({
-    label,
-    corrections: changeTargets(corrected, [source], () => ({ name: `custom ${custom.name} (${type})` })),
-  });
-  const text = `${quote(header)} mixes percentages, such as ${quote(percentage)}, with other numbers, such as ${quote(other)}. How should they be stored?`;
-  return [
-    {
-      text,
-      headers: [header],
-      answers: [readAs('As text', 'text'), readAs('As numbers, where 80% is 0.8', 'number')],
-    },
-  ];
-}
-
-const typeNouns = { number: 'numbers', date: 'dates', 'yes/no': 'yes or no' };
-
-/**
- * Offers a better type for a column that is text only because of a few cells such as `TBD`, which breaks range filters.
- */
-function askAboutText(corrected: CorrectedSheet, source: Source): Question[] {
-  const { column, target } = source;
-  const custom = parseCustomHeader(target.name);
-  if (custom?.type !== 'text') return [];
-  const type = proposeType(column, corrected.sheet, most);
-  if (type !== 'number' && type !== 'date' && type !== 'yes/no') return [];
-  const obstacles = listFilled(column)
-    .filter(({ cell }) => !isReadable(cell, customTypes[type], corrected.sheet.notation))
-    .map(({ cell }) => textOf(cell));
-  if (obstacles.length === 0) return [];
-  const noun = typeNouns[type];
-  const corrections = changeTargets(corrected, [source], () => ({ name: `custom ${custom.name} (${type})` }));
-  return [
-    {
-      text: `${quote(column.header)} is read as text because of ${listNames(obstacles)}. To filter and sort it as ${noun}, change its type, and correct or clear such cells.`,
-      headers: [column.header],
-      answers: [{ label: `Read it as ${noun}`, corrections }],
-      isOptional: true,
-    },
-  ];
 }

@@ -1,7 +1,7 @@
 /** Asks whether a new column is a renamed one, and should take over the saved mapping of a column that is missing. */
 import { ignore } from '../../../people-files/census/corrections.ts';
 import { isKey, parseMeaning } from '../meanings.ts';
-import { type Answer, awaited, type Question } from '../review-types.ts';
+import type { Answer, Question } from '../review-types.ts';
 import type { GoneColumn } from '../saved-columns.ts';
 import type { SettledSheet } from '../settle-columns.ts';
 import type { SheetColumn } from '../sheet.ts';
@@ -27,8 +27,8 @@ const sortByDistance = <Item extends { readonly at: number }>(items: readonly It
   items.toSorted((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at));
 
 /**
- * Asks which column replaces a missing column of the saved key. Even the command line requires an answer, because with
- * another key, every plan would be stored a second time.
+ * Asks which column replaces a missing column of the saved key. With another key, every plan would be stored a second
+ * time.
  */
 export function askAboutLostKey(settled: SettledSheet): Question[] {
   const { corrected, gone, hasLostKey, added } = settled;
@@ -81,7 +81,6 @@ export function askAboutNewColumns(settled: SettledSheet): Question[] {
         ...fitting.map((gone) => toRenaming(`Yes, it was ${quote(gone.name)}`, gone, column)),
         { label: 'No, it is a new column', corrections: [keepMeaning(corrected, header)] },
       ],
-      ...awaited,
     };
   });
 }

@@ -5,7 +5,7 @@ import { readCell, splitPair, toComparable } from '../cells.ts';
 import { findColumn } from '../columns.ts';
 import { type CorrectedSheet, type Source, toSource } from '../corrected-sheet.ts';
 import { type Target, writeMeaning } from '../meanings.ts';
-import { type Answer, awaited, type Question } from '../review-types.ts';
+import type { Answer, Question } from '../review-types.ts';
 import type { SheetColumn, SheetRow } from '../sheet.ts';
 import { keepMeaning, listCustomColumns, listHeaders, listTargets, toCustomField } from './answers.ts';
 import { type Candidate, type WordedColumn, withWords } from './candidate.ts';
@@ -93,7 +93,7 @@ function askAboutParts(corrected: CorrectedSheet, name: string, chosen: Readonly
     row,
     sources.map(({ column }) => column),
   );
-  return [{ text, headers, answers: [...answers, keep], ...awaited }];
+  return [{ text, headers, answers: [...answers, keep] }];
 }
 
 /** @param rival a column that became a custom field, because another one has its meaning */
@@ -110,7 +110,7 @@ function askAboutRival(corrected: CorrectedSheet, rival: Candidate): Question[] 
       const used = winner.column.header;
       return [
         {
-          text: `${describeDisagreement(target.name, row, [winner.column, column])} Without an answer, ${quote(used)} is used.`,
+          text: describeDisagreement(target.name, row, [winner.column, column]),
           headers: [used, column.header],
           answers: [
             { label: `Use ${quote(used)}`, corrections: [keepMeaning(corrected, column.header)] },
@@ -120,7 +120,6 @@ function askAboutRival(corrected: CorrectedSheet, rival: Candidate): Question[] 
             },
             ...(column.title === winner.column.title ? offerOutOfNetwork(corrected, rival) : []),
           ],
-          ...awaited,
         },
       ];
     }
@@ -204,5 +203,5 @@ function askAboutPair(corrected: CorrectedSheet, pair: Candidate, costs: readonl
     },
   ];
   const text = `${quote(header)} has two amounts in a cell, although the sheet also has ${quote(family.header)}. What are the two amounts?`;
-  return [{ text, headers: [header, family.header], answers, ...awaited }];
+  return [{ text, headers: [header, family.header], answers }];
 }

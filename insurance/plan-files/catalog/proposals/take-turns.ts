@@ -11,7 +11,7 @@ const listChanged = ({ corrections }: Answer): string[] =>
 
 /**
  * Removes the answers that change columns from a question if an earlier question can change one of those columns. The
- * question itself is still shown, because a command-line import may proceed without any answer.
+ * question itself is still shown, so that the user sees all that is open.
  */
 export function takeTurns(questions: readonly Question[]): Question[] {
   const taken = new Set<string>();
@@ -27,7 +27,6 @@ export function takeTurns(questions: readonly Question[]): Question[] {
       text: `${question.text} First answer the question above that involves ${quote(shared)}.`,
       headers: [],
       answers: question.answers.filter((answer) => listChanged(answer).length === 0),
-      isAwaited: false,
     };
   });
 }

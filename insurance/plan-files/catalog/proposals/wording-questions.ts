@@ -4,12 +4,9 @@ import { isFault, readCell, splitPair } from '../cells.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { readCatalogPrice } from '../prices.ts';
 import type { Question } from '../review-types.ts';
-import { findAnswered, replaceValues } from './answers.ts';
+import { findAnswered, maxCorrectedValues, replaceValues } from './answers.ts';
 import { listNames, quote } from './phrasing.ts';
 import { isAmbiguousAbbreviation } from './values.ts';
-
-/** An answer needs one correction for each distinct cell text. Texts beyond this limit get a later question. */
-const maxCorrectedValues = 50;
 
 export const askAboutWording = (corrected: CorrectedSheet, source: Source): Question[] => [
   ...askAboutLastWords(corrected, source),

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { addSaved, type Correction, ignore } from '../../../../insurance/people-files/census/corrections.ts';
 import type { ReviewedColumn } from '../../../../insurance/people-files/census/review.ts';
-import { type CatalogReview, needsAnswer } from '../../../../insurance/plan-files/catalog/review-types.ts';
+import type { CatalogReview } from '../../../../insurance/plan-files/catalog/review-types.ts';
 import { count } from '../../../../src/lib/count.ts';
 import { ColumnTable } from '../../../ui/columns/column-table.tsx';
 import { saveFile } from '../../../ui/worker/ask.ts';
@@ -24,7 +24,7 @@ export function ConfirmColumns({
   readonly sheets: readonly CatalogReview[];
   readonly state: FilesState;
 }) {
-  const open = sheets.flatMap(({ questions }) => questions).filter(needsAnswer);
+  const open = sheets.flatMap(({ questions }) => questions).filter(({ isOptional }) => !isOptional);
   const isBusy = doing !== undefined;
   const given = rules.choices?.given ?? [];
   const accept = () => {
@@ -106,9 +106,7 @@ function Summary({
 function Columns({ sheet, given }: { readonly sheet: CatalogReview; readonly given: readonly Correction[] }) {
   const [shown, setShown] = useState(columnsAtOnce);
   const columns = sheet.columns.slice(0, shown).map((column): ReviewedColumn => {
-    const question = sheet.questions.find(
-      (each) => needsAnswer(each) && each.headers.includes(column.header),
-    );
+    const question = sheet.questions.find((each) => !each.isOptional && each.headers.includes(column.header));
     // A choice shows at once, while the sheet is still being read with it.
     const chosen = given.find(({ header, value }) => header === column.header && value === undefined);
     return {

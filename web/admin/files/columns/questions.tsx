@@ -9,10 +9,10 @@ export function Questions({ of: { questions } }: { readonly of: CatalogReview })
   return (
     <div class="card part note">
       <h2>Questions</h2>
-      {questions.map(({ text, answers, defaultFor, isOptional, isAwaited }) => (
+      {questions.map(({ text, answers, defaultFor, isOptional }) => (
         <fieldset key={text}>
           <legend>
-            {text} {isOptional && !isAwaited && <small>Optional</small>}
+            {text} {isOptional && <small>Optional</small>}
           </legend>
           <div class="row">
             {defaultFor !== undefined && <Default name={defaultFor} text="" />}
@@ -21,9 +21,7 @@ export function Questions({ of: { questions } }: { readonly of: CatalogReview })
                 {label}
               </button>
             ))}
-            {defaultFor === undefined && answers.length === 0 && !isAwaited && (
-              <small>Choose under “Read as” below.</small>
-            )}
+            {defaultFor === undefined && answers.length === 0 && <small>Choose under “Read as” below.</small>}
           </div>
         </fieldset>
       ))}
@@ -31,7 +29,7 @@ export function Questions({ of: { questions } }: { readonly of: CatalogReview })
   );
 }
 
-/** The defaults that are settled. They stay in view, because a saved year would be wrong for next year's sheet. */
+/** The defaults that are settled. They stay in view, so that they can be changed. */
 export function Defaults({ of: { defaults, questions } }: { readonly of: CatalogReview }) {
   const settled = Object.entries(defaults).filter(([name]) =>
     questions.every(({ defaultFor }) => defaultFor !== name),
