@@ -22,6 +22,7 @@ test.each([
   ['Windows-1252', raw('Ni\xf1os \x96'), 'windows-1252'],
   ['Mac Roman', raw('Ni\x96os \xd0'), 'macintosh'],
   ['gzipped Mac Roman', gzipSync(raw('Ni\x96os \xd0')), 'macintosh'],
+  ['joined gzip files', Buffer.concat([gzipSync('Niños'), gzipSync(' –')]), undefined],
   ['UTF-16 without a mark', utf16('Niños –'), 'utf-16le'],
   ['marked UTF-16LE', utf16('\uFEFFNiños –'), undefined],
   ['marked UTF-16BE', utf16('\uFEFFNiños –').swap16(), undefined],

@@ -1,7 +1,6 @@
 import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { createDecoder, EncodingError, readAsUtf16, readFirstWord, saveAsUtf8 } from './encoding-question.ts';
-import { splitMembers } from './gzip-members.ts';
 
 export type Chunks = AsyncIterable<Uint8Array>;
 
@@ -173,13 +172,13 @@ export function toStream(source: Chunks): ReadableStream<Uint8Array> {
 }
 
 async function* unpack(packed: Chunks): Chunks {
-  // Unlike browsers, Bun reads all concatenated members of a gzip file by itself.
-  const members = 'Bun' in globalThis ? [packed] : splitMembers(packed);
   try {
-    for await (const member of members)
-      yield* readStream(toStream(member).pipeThrough(new DecompressionStream('gzip') as never));
+    yield* readStream(toStream(packed).pipeThrough(new DecompressionStream('gzip') as never));
   } catch (cause) {
-    throw new ExplainedError('The gzip file is damaged or incomplete.', { cause });
+    // Bun reads all members of a gzip file, as after `cat a.gz b.gz`. A browser fails after the first, as for damage.
+    const joined = 'Or it is several gzip files in one, which a browser cannot read. Then unpack it first.';
+    const damaged = 'The gzip file is damaged or incomplete.';
+    throw new ExplainedError('Bun' in globalThis ? damaged : `${damaged} ${joined}`, { cause });
   }
 }
 
