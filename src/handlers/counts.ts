@@ -1,4 +1,3 @@
-import type { Counter } from '../metrics/instruments.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 
 /** Counters of the handlers, in addition to those of requests. */
@@ -21,22 +20,19 @@ const results: Readonly<Record<string, string>> = {
 };
 
 export function createCounts(metrics: Metrics): Counts {
-  const reads = metrics.counters(
+  const reads = metrics.counter(
     'planbase_cache_reads_total',
     'Plans read, from memory (hit, or stale while Redis is unreachable) or from Redis (miss: not in memory; request: required by the client; bypass: memory may be outdated).',
     ['result'],
   );
-  const lines = metrics.counters('planbase_import_lines_total', 'Imported lines, by status.', ['status']);
-  const ended = metrics.counters('planbase_event_streams_ended_total', 'Closed event streams, by reason.', [
+  const lines = metrics.counter('planbase_import_lines_total', 'Imported lines, by status.', ['status']);
+  const ended = metrics.counter('planbase_event_streams_ended_total', 'Closed event streams, by reason.', [
     'reason',
   ]);
-  const byStatus = new Map<string, Counter>(
-    Object.entries(results).map(([status, result]) => [status, reads.with({ result })]),
-  );
-  const staleReads = reads.with({ result: 'stale' });
+  for (const result of [...Object.values(results), 'stale']) reads.inc({ result }, 0);
   return {
-    cacheRead: (status) => (byStatus.get(status) ?? staleReads).add(),
-    importLine: (status) => lines.with({ status: `${status}` }).add(),
-    streamEnded: (reason) => ended.with({ reason }).add(),
+    cacheRead: (status) => reads.inc({ result: results[status] ?? 'stale' }),
+    importLine: (status) => lines.inc({ status }),
+    streamEnded: (reason) => ended.inc({ reason }),
   };
 }

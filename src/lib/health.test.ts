@@ -4,7 +4,7 @@ import { type RoleState, serveHealth } from './health.ts';
 
 let state: RoleState = 'starting';
 const metrics = new Metrics();
-metrics.counter('done_total', 'Done.').add(3);
+metrics.counter('done_total', 'Done.').inc(3);
 const probe = Bun.listen({ hostname: '127.0.0.1', port: 0, socket: { data() {} } });
 const { port } = probe;
 probe.stop(true);

@@ -38,16 +38,16 @@ export function measureProjection(
     'Time from the commit of a change until this projection shows it.',
     longSeconds,
   );
-  const rejections = metrics.counters(
+  const rejections = metrics.counter(
     'planbase_consumer_rejected_total',
     'Announced changes that were rejected for their content, by destination: retry or dead.',
     ['to'],
   );
-  for (const to of ['retry', 'dead']) rejections.with({ to });
+  for (const to of ['retry', 'dead']) rejections.inc({ to }, 0);
   return {
     /** Records that a batch of changes was written. `seconds` includes retries. */
     recordBatch(count: number, seconds: number) {
-      written.add(count);
+      written.inc(count);
       size.observe(count);
       writing.observe(seconds);
     },
@@ -65,6 +65,6 @@ export function measureProjection(
       }
     },
     /** An announced change was rejected for its content, and goes to a retry queue or to the dead letters. */
-    recordRejection: (to: 'retry' | 'dead') => rejections.with({ to }).add(),
+    recordRejection: (to: 'retry' | 'dead') => rejections.inc({ to }),
   };
 }

@@ -29,16 +29,16 @@ export function measureRelay(metrics: Metrics, nowMs: () => number) {
   return {
     /** Records a batch that RabbitMQ confirmed after `seconds`. Its revisions are commit times in microseconds. */
     recordAnnounced(revisions: readonly string[], seconds: number) {
-      changes.add(revisions.length);
+      changes.inc(revisions.length);
       size.observe(revisions.length);
       duration.observe(seconds);
       const now = nowMs();
       for (const revision of revisions) lag.observe(Math.max(now - Number(revision) / 1_000, 0) / 1_000);
     },
     /** Changes were taken over from another relay. */
-    recordTakeover: (count: number) => takenOver.add(count),
+    recordTakeover: (count: number) => takenOver.inc(count),
     /** Counts old entries that were removed from the Redis stream of changes. */
-    recordTrimmed: (entries: number) => trims.add(entries),
+    recordTrimmed: (entries: number) => trims.inc(entries),
   };
 }
 

@@ -5,7 +5,7 @@ import type { Metrics } from './metrics.ts';
 export type CommitMeter = ReturnType<typeof measureCommits>;
 
 export function measureCommits(metrics: Metrics) {
-  const outcomes = metrics.counters('planbase_commits_total', 'Writes sent to Redis, by outcome.', [
+  const outcomes = metrics.counter('planbase_commits_total', 'Writes sent to Redis, by outcome.', [
     'outcome',
   ]);
   const duration = metrics.histogram(
@@ -20,7 +20,7 @@ export function measureCommits(metrics: Metrics) {
      */
     recordCommit(outcome: string, seconds: number) {
       duration.observe(seconds);
-      outcomes.with({ outcome }).add();
+      outcomes.inc({ outcome });
     },
   };
 }
@@ -30,7 +30,7 @@ export type UnreadableMeter = ReturnType<typeof measureRedis>;
 
 /** Measures whether the process is connected to Redis, and counts unreadable entries. */
 export function measureRedis(metrics: Metrics, connected: () => boolean) {
-  const skipped = metrics.counters(
+  const skipped = metrics.counter(
     'planbase_unreadable_entries_total',
     'Malformed stream entries that were skipped, by reader.',
     ['reader'],
@@ -38,5 +38,5 @@ export function measureRedis(metrics: Metrics, connected: () => boolean) {
   metrics.gauge('planbase_redis_connected', 'Whether the process is connected to Redis: 1 or 0.', () =>
     Number(connected()),
   );
-  return { skipped: (reader: string) => skipped.with({ reader }).add() };
+  return { skipped: (reader: string) => skipped.inc({ reader }) };
 }

@@ -58,13 +58,13 @@ export function exportTraces(role: string, config: Config, metrics: Metrics): ()
         end(spanName, attributes, isError) {
           span.updateName(spanName).setAttributes(attributes);
           if (isError) span.setStatus({ code: SpanStatusCode.ERROR });
-          if (span.isRecording()) recorded.add();
+          if (span.isRecording()) recorded.inc();
           span.end();
         },
       };
     },
     record(spanName, parent, startedMs, endedMs) {
-      recorded.add();
+      recorded.inc();
       tracer.startSpan(spanName, { startTime: epochMs(startedMs) }, toContext(parent)).end(epochMs(endedMs));
     },
   });
@@ -77,7 +77,7 @@ function counting(exporter: SpanExporter, metrics: Metrics): SpanExporter {
   return {
     export: (spans, done) =>
       exporter.export(spans, (result) => {
-        if (result.code === ExportResultCode.SUCCESS) sent.add(spans.length);
+        if (result.code === ExportResultCode.SUCCESS) sent.inc(spans.length);
         done(result);
       }),
     shutdown: () => exporter.shutdown(),

@@ -23,7 +23,7 @@ export async function scrape(url: string): Promise<Scraped> {
   for (const line of (await response.text()).trimEnd().split('\n')) {
     const [, typed, type] = /^# TYPE (\S+) (counter|gauge|histogram)$/.exec(line) ?? [];
     if (typed !== undefined && type !== undefined) types.set(typed, type);
-    else if (!/^# HELP \S+ \S/.test(line)) {
+    else if (line !== '' && !/^# HELP \S+ \S/.test(line)) {
       const [, name, labels = '', value] = samplePattern.exec(line) ?? [];
       if (name === undefined || value === undefined) throw new Error(`not a sample: ${line}`);
       const pairs = [...labels.matchAll(labelPattern)].map(([, label = '', text = '']) => [label, text]);
