@@ -52,6 +52,9 @@ test('the next file with the same columns is asked about again', async () => {
 test('a census is asked about, and keeps its encoding when a column is corrected', async () => {
   await openFromQuotes(page, 'Employers');
   await page.getByLabel('Choose a census').setInputFiles(toFile('hr.csv', 'Name,Age,Team\nJos\x8e,40,Red\n'));
+  await page.getByLabel('Employer’s ZIP code').fill('77002');
+  await press('Get quote');
+  await page.getByRole('alert').filter({ hasText: 'First choose the correct text' }).waitFor();
   await press('José Mac Roman');
   await heading('How hr.csv was read');
   await page.getByLabel('Read Name as').selectOption({ label: 'Not used' });

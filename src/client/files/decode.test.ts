@@ -57,6 +57,7 @@ test.each([
 test('refuses UTF-16 without a mark, and shows it in both byte orders', async () => {
   expect((await listWords(utf16('Plan ID,Name')))[0]).toBe('Plan ID');
   expect((await listWords(utf16('Plan ID,Name').swap16()))[1]).toBe('Plan ID');
+  expect((await listWords(utf16('[\n  { "objectId": 1')))[0]).toBe('objectId');
   await expect(read(utf16('Plan ID,Name'), 'windows-1252')).rejects.toBeInstanceOf(EncodingError);
 });
 

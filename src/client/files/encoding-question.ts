@@ -72,9 +72,9 @@ export function readFirstWord(bytes: Uint8Array): EncodingReading[] {
   return first ?? [];
 }
 
-/** Returns the beginning of a file in both byte orders of UTF-16. */
+/** Returns the first word of a file in both byte orders of UTF-16. */
 export const readAsUtf16 = (beginning: Uint8Array): EncodingReading[] =>
-  readAs(['utf-16le', 'utf-16be'], beginning.subarray(0, maxWordLength)).map(({ encoding, word }) => ({
+  readAs(['utf-16le', 'utf-16be'], beginning.subarray(0, 256)).map(({ encoding, word }) => ({
     encoding,
-    word: word.trim().split(/[\r\n\t,;|]/, 1)[0] ?? '',
+    word: /\p{L}[\p{L} ]{0,11}/u.exec(word)?.[0] ?? '',
   }));

@@ -60,6 +60,8 @@ export async function quoteCensus(
   offerCounties: (places: readonly Place[]) => void,
 ): Promise<Report | undefined> {
   const census = await readFile(inputs, source).catch(() => undefined);
+  if (census !== undefined && 'encodingQuestion' in census)
+    throw new Error('First choose the correct text below, so that names are read correctly.');
   if (census === undefined || 'stop' in census) return undefined;
   const terms = await findTerms(inputs, offerCounties);
   const quote = await take(client.POST('/v1/group-quotes', { body: toGroupRequest(census, terms) }));
