@@ -12,6 +12,7 @@ import {
   type CatalogReview,
   type ColumnChoices,
   defaultHeader,
+  isReusable,
   type Question,
   toDefault,
 } from '../../insurance/plan-files/catalog/review-types.ts';
@@ -103,7 +104,7 @@ export async function confirmColumns(
     );
   if (reviews.some(({ isConfirmed }) => !isConfirmed))
     throw new ExplainedError(explainStop(reviews, choices));
-  if (file !== undefined && shown.length > 0 && (isAccepted || given.length > 0))
+  if (file !== undefined && shown.length > 0 && (isAccepted || given.some(isReusable)))
     await writeSaved(file, shown.reduce(addSaved, saved));
 }
 

@@ -167,6 +167,15 @@ test("a saved first day of coverage is asked about for a later year's plans", as
   );
 });
 
+test('a saved column is asked about once it has what may be an allowance, and not again', async () => {
+  const toSheet = (price) => `ID,Ded,Orthodontia\nA,50,${price}`;
+  const read = await saveColumns(toSheet('Not covered'), {});
+  const { questions, plan } = await read(toSheet('$1500'));
+  expect({ plan, questions }).toMatchObject({ plan: undefined, questions: [{ headers: ['Orthodontia'] }] });
+  const readAgain = await saveColumns(toSheet('$1500'), {}, questions[0].answers[0].corrections);
+  expect((await readAgain(toSheet('$1800'))).plan.benefits).toMatchObject([{ copay: 1800 }]);
+});
+
 test('a new column leaves the answers about the others in force', async () => {
   const read = await saveColumns('ID,Ded,Inpatient\nA,5,60%', {
     Inpatient: 'benefit hospital-stay (coinsurance)',

@@ -33,6 +33,8 @@ export interface SettledSheet {
   readonly meanings: ReadonlyMap<string, string>;
   readonly origins: ReadonlyMap<string, Origin>;
   readonly usesSaved: boolean;
+  /** The headers whose meanings were saved, rather than given for this import. */
+  readonly reusedHeaders: ReadonlySet<string>;
   /** The names of the defaults that were saved, rather than given for this import. */
   readonly reusedDefaults: ReadonlySet<string>;
   readonly gone: readonly GoneColumn[];
@@ -84,6 +86,7 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
   const keys = orderKeys(ofColumns.filter(isKey), earlier.filter(isKey));
   const corrections = [...keys, ...ofColumns.filter((each) => !keys.includes(each)), ...ofValues];
   const savedHeaders = new Set(earlier.map(({ header }) => header));
+  const stated = new Set(given.flatMap(({ header, value }) => (value === undefined ? toPlain(header) : [])));
   const added = ofColumns.filter(({ header }) => !savedHeaders.has(header));
   const givenHeaders = new Set(given.filter(isKey).map(({ header }) => toPlain(header)));
   const isKeyGiven = keys.length > 0 && keys.every(({ header }) => givenHeaders.has(toPlain(header)));
@@ -93,6 +96,7 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
     meanings,
     origins,
     usesSaved: exact !== undefined,
+    reusedHeaders: new Set([...savedHeaders].filter((header) => !stated.has(toPlain(header)))),
     reusedDefaults: new Set(
       ofValues
         .filter((each) => each.header === defaultHeader && !given.includes(each))

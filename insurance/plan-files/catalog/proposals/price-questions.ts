@@ -1,12 +1,14 @@
 /** Asks about numbers in prices that can be read in two ways. */
 
 import { count } from '../../../../src/lib/count.ts';
+import { toPlain } from '../../../people-files/census/corrections.ts';
 import { textOf } from '../../../sheets/row.ts';
 import { findCellNotation, isEmpty, isFault, readCell } from '../cells.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { type Target, terms } from '../meanings.ts';
 import { readBareNumber, readCatalogPrice, writeCatalogPrice, writePercent } from '../prices.ts';
 import type { Answer, Question } from '../review-types.ts';
+import type { SettledSheet } from '../settle-columns.ts';
 import { changeTargets, findAnswered, listHeaders, replaceValues, toCustomField } from './answers.ts';
 import { listExamples, listNames, quote } from './phrasing.ts';
 import { listTexts } from './values.ts';
@@ -68,7 +70,10 @@ const toShare = (number: number): number => (number > 1 ? number / 100 : number)
 
 const hasOnlyShares = ({ share }: Target): boolean => share === 'coinsurance' || share === 'plan pays';
 
-export function askAboutPrices(corrected: CorrectedSheet, chosen: ReadonlySet<string>): Question[] {
+export function askAboutPrices({ corrected, reusedHeaders }: SettledSheet): Question[] {
+  const { chosen } = corrected;
+  // A saved meaning may have been accepted while its column had no such values.
+  const isStated = ({ column: { header } }: Prices) => chosen.has(header) && !reusedHeaders.has(header);
   const all = corrected.listPrices().map((source) => describePrices(source, corrected));
   const aboutPayer = askWhoPays(corrected, all, chosen);
   return [
@@ -79,7 +84,7 @@ export function askAboutPrices(corrected: CorrectedSheet, chosen: ReadonlySet<st
     ...askAboutUnit(corrected, all),
     ...askAboutPercentHeader(corrected, all),
     ...askAboutFullCoverage(corrected, all),
-    ...all.flatMap((prices) => (chosen.has(prices.column.header) ? [] : askAboutLimit(corrected, prices))),
+    ...all.flatMap((prices) => (isStated(prices) ? [] : askAboutLimit(corrected, prices))),
     ...all.flatMap((prices) => askAboutWording(corrected, prices)),
   ];
 }
@@ -238,7 +243,8 @@ function askWhoPaysCoinsurance(
 /** `Orthodontia: $1,500` and `Skilled nursing: 60` are more often limits than copays. */
 function askAboutLimit(corrected: CorrectedSheet, prices: Prices): Question[] {
   const { column, target, words, bare, hasDollars } = prices;
-  if (target.share !== undefined || hasAny(words, 'copay cost member')) return [];
+  if (target.share !== undefined || column.title === target.name || hasAny(words, 'copay cost member'))
+    return [];
   const allowance =
     usuallyAllowance.test(target.name) &&
     listTexts(column).find((text) => /^(?:\$[1-9]|[1-9][\d,]{2})[\d.,]*$/.test(text));
@@ -247,8 +253,13 @@ function askAboutLimit(corrected: CorrectedSheet, prices: Prices): Question[] {
   const example = allowance || visits;
   if (!example) return [];
   const { header } = column;
+  // One number that is confirmed as it stands answers for the whole column.
+  const isAnswered = corrected.corrections.some(
+    ({ header: written, value, meaning }) => toPlain(written) === toPlain(header) && value === meaning,
+  );
+  if (isAnswered) return [];
   const answers = [
-    { label: 'A price', corrections: changeTargets(corrected, [prices], () => ({})) },
+    replaceValues('A price', header, [example], (text) => text),
     { label: 'A limit, to keep as your own field', corrections: [toCustomField(corrected, column, 'text')] },
   ];
   const text = `Is ${quote(example)} in ${quote(header)} the member's price, or a limit on what the plan covers?`;

@@ -34,7 +34,7 @@ export function listQuestions(settled: SettledSheet): Question[] {
     ...sources.flatMap((source) => askAboutZero(corrected, source)),
     ...sources.flatMap((source) => askAboutNines(corrected, source)),
     ...askAboutRivals(corrected, chosen),
-    ...askAboutPrices(corrected, chosen),
+    ...askAboutPrices(settled),
     ...askAboutSideColumns(corrected, chosen),
     ...askAboutDefaultType(corrected),
     ...askAboutDefaultDates(settled),
