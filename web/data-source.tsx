@@ -1,10 +1,11 @@
+import { rxTermsCredit } from '../insurance/rules/drugs/catalog.ts';
 import { toLongDay } from '../src/lib/days.ts';
 import { loadPublished, useLoaded } from './api.ts';
 import { say, t } from './messages/language.ts';
 import { Banners } from './ui/parts.tsx';
 
 export const placesCredit = 'ZIP codes and cities: GeoNames (geonames.org), CC BY 4.0.';
-const translated = [placesCredit, 'Counties: US Census Bureau.'] as const;
+const translated = [placesCredit, 'Counties: US Census Bureau.', rxTermsCredit] as const;
 
 /** Asking is free, because the reader decides when to read the manifest again. */
 const lookEveryMs = 60_000;

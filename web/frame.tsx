@@ -1,7 +1,7 @@
 /** What surrounds every view. */
 
 import { findToday, toLongDay } from '../src/lib/days.ts';
-import { hasPlace, keepLanguage, type Query } from './address/query.ts';
+import { keepLanguage, type Query } from './address/query.ts';
 import { useLoaded } from './api.ts';
 import { DataSource } from './data-source.tsx';
 import { listOtherLanguages, say, t } from './messages/language.ts';
@@ -30,7 +30,7 @@ export function Header({ query, isShopping, onSignIn }: Frame) {
       </p>
       <nav class="top" aria-label={t('Main menu')}>
         <div class="operator">
-          <a class="brand" href={toHref({}, keepLanguage(query))} data-starts-over translate={false}>
+          <a class="brand" href={toHome(query, isShopping)} translate={false}>
             {site.logo === undefined ? (
               <svg viewBox="0 0 24 24" aria-hidden="true">
                 <path d="M4 6h16M4 12h10M4 18h16" />
@@ -54,9 +54,7 @@ export function Header({ query, isShopping, onSignIn }: Frame) {
               {name}
             </a>
           ))}
-        {(isShopping ? hasPlace(query) : isPublished) && (
-          <NewQuote query={query} class={isShopping ? 'wide' : ''} />
-        )}
+        {(isShopping || isPublished) && <NewQuote query={query} class={isShopping ? 'wide' : ''} />}
         {isShopping && site.phone === undefined && <HelpLink />}
         {isPublished && !isShopping && <ToolsMenu query={query} />}
         <SignInButton class="wide" onClick={onSignIn} />
@@ -64,6 +62,10 @@ export function Header({ query, isShopping, onSignIn }: Frame) {
     </header>
   );
 }
+
+/** A shopper goes to their list of plans. Only New quote erases a household. */
+const toHome = (query: Query, isShopping: boolean): string =>
+  isShopping ? toHref({ view: '', plan: '' }, query) : toHref({}, keepLanguage(query));
 
 function NewQuote(props: { readonly query: Query; readonly class: string }) {
   return (
@@ -115,12 +117,14 @@ export function Footer({ query, isShopping, onSignIn }: Frame) {
     <footer>
       <div class="row screen">
         <Contact />
-        {isShopping && hasPlace(query) && <NewQuote query={query} class="phone" />}
+        {isShopping && <NewQuote query={query} class="phone" />}
+        {/* These views are only in English. */}
         {isPublished &&
           isShopping &&
+          say.language === 'en' &&
           listProfessional(query).map(({ name, to, label }) => (
             <a key={name} href={toHref({}, to)}>
-              {t(label)}
+              {label}
             </a>
           ))}
         <SignInButton class="phone" onClick={onSignIn} />

@@ -3,6 +3,7 @@ import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
 import { hasPlace, type Query } from './address/query.ts';
 import { useLoaded } from './api.ts';
 import { toBrandColors } from './brand-colors.ts';
+import { markBroker } from './broker-mark.ts';
 import { newestSelector } from './browsers.ts';
 import { OutdatedSite } from './data-source.tsx';
 import { Footer, Header } from './frame.tsx';
@@ -85,6 +86,7 @@ function View({ query }: { readonly query: Query }) {
   // Another state may work.
   useLayoutEffect(() => {
     if (error !== undefined) reset();
+    if (findView(query) === 'clients') markBroker();
   }, [query]);
   if (error !== undefined)
     return (

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { startTestBrowser } from '../support/browser.ts';
 import { startStaticHost } from '../support/static-host.ts';
@@ -12,4 +13,12 @@ export async function openPage(site: string) {
   const page = await browser.context.newPage();
   page.setDefaultTimeout(60_000);
   return { host, browser, page };
+}
+
+/** Goes from the plan finder to the form that saves its household. Only someone who has opened Clients is offered that. */
+export async function saveHousehold(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Clients', exact: true }).click();
+  await page.waitForFunction(() => document.title.startsWith('Clients'));
+  await page.goBack();
+  await page.getByRole('link', { name: 'Save household' }).click();
 }

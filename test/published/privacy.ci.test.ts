@@ -7,6 +7,7 @@ import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.t
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { startTestBrowser } from '../support/browser.ts';
 import { startStaticHost } from '../support/static-host.ts';
+import { saveHousehold } from './open-page.ts';
 import { org, publish } from './support.ts';
 
 // As some insurers do.
@@ -70,7 +71,7 @@ async function expectStart(page: Page) {
 }
 
 async function saveClient(page: Page, name: string) {
-  await link(page, 'Save household').click();
+  await saveHousehold(page);
   await page.getByLabel('Client’s name').fill(name);
   await button(page, 'Save').click();
   await expectShown(page, `${name} is saved.`);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'bun:test';
 import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
-import { openPage } from './open-page.ts';
+import { openPage, saveHousehold } from './open-page.ts';
 import { makePlan, org, publish } from './support.ts';
 
 /** The example plans of Houston, as real ones of another county. */
@@ -142,7 +142,7 @@ describe.each(['en', 'es'])('in "%s"', (language) => {
     await loseCoverage('2027-06-30');
     expect(await submit()).toContain('$35,400');
     expect(await readTitle()).toBe(medicaid);
-    expect(new URL(page.url()).hash).toBe(`#lang=${language}&zipCode=${columbus}&age=45`);
+    expect(new URL(page.url()).hash).toBe(`#zipCode=${columbus}&age=45&lang=${language}`);
   });
 
   test('coverage from July has the amounts of six months', async () => {
@@ -194,15 +194,18 @@ describe.each(['en', 'es'])('in "%s"', (language) => {
     [july, 'age=36&age=34&age=6&age=3&income=58000&jobOffer=0_120_950&coverageEnds=2027-06-30'],
     [july, 'age=64&age=60&age=8&income=40000&getsNoCredit=1&isTribalMember=0'],
     ['2027-01-04', `age=48&age=8&income=30000&currentPlan=${org}:11111TX0010001-01:2026`],
-  ])('on %s, "%s" has one note and the first plan on the first screen', async (day, fragment) => {
-    await open(day, `zipCode=${houston}&lang=${language}&${fragment}`);
-    const text = await readFirstScreen();
-    expect(text).toContain(await page.locator('.picks h3 a').first().innerText());
-    expect(await page.locator('.answer > .callout:has(~ section)').count()).toBe(1);
-    const answer = (await page.locator('.band, .answer').allInnerTexts()).join();
-    expect(answer.match(/to December|a diciembre/g)).toHaveLength(1);
-    expect(answer).not.toMatch(/\$[\d,]+\.\d/);
-  });
+  ])(
+    'on %s, "%s" has the children’s step on the first screen, and one other note above the plans',
+    async (day, fragment) => {
+      await open(day, `zipCode=${houston}&lang=${language}&${fragment}`);
+      expect(await readFirstScreen()).toMatch(/(qualif(y|ies) for|califiquen? para) Medicaid/);
+      const others = page.locator('.answer > .callout:has(~ section)', { hasNotText: 'CHIP' });
+      expect(await others.count()).toBeLessThan(2);
+      const answer = (await page.locator('.band, .answer').allInnerTexts()).join();
+      expect(answer.match(/to December|a diciembre/g)).toHaveLength(1);
+      expect(answer).not.toMatch(/\$[\d,]+\.\d/);
+    },
+  );
 });
 
 test('an income that looks monthly gets a question first, and only once', async () => {
@@ -302,7 +305,7 @@ test('a member of 70 in Silver 94 keeps the credit, also on the page of a plan',
 
 test('a saved client who loses coverage keeps that deadline and start in the proposal', async () => {
   await open(december, `zipCode=${houston}&age=40&income=45000&coverageEnds=2026-12-31`);
-  await page.getByRole('link', { name: 'Save household' }).click();
+  await saveHousehold(page);
   await page.getByLabel('Client’s name').fill('Pat Example');
   await press(/^Save$/);
   await page.getByRole('link', { name: 'Pat Example' }).first().click();

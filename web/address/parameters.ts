@@ -5,6 +5,8 @@ export interface Parameter {
   readonly isPublic?: true;
   /** Whether it describes the household or its location. It carries over to a new search, and New quote erases it. */
   readonly isHousehold?: true;
+  /** In a quote, these values stay in the tab, because only a private answer makes the finder offer them. */
+  readonly privateValues?: readonly string[];
 }
 
 const personal = { isHousehold: true } as const;
@@ -33,6 +35,7 @@ export const parameters = {
   hasExemption: personal,
   isTribalMember: personal,
   hasNoProgram: personal,
+  wasDenied: personal,
   // `no` if those who get no tax credit had none in the year of the current plan, either.
   losesCredit: personal,
   // One of `policies`, instead of the advised one.
@@ -64,13 +67,15 @@ export const parameters = {
   kind: choice,
   planYear: choice,
   exchange: choice,
-  metalLevel: choice,
+  // From age 30, that takes an exemption.
+  metalLevel: { ...choice, privateValues: ['Catastrophic'] },
   planType: choice,
   issuer: choice,
-  feature: choice,
+  feature: { ...choice, privateValues: ['coversDrugs'] },
   deductibleMax: choice,
-  premiumMax: choice,
-  sort: choice,
+  // Private, because it is a premium after the credit, from which the income follows.
+  premiumMax: {},
+  sort: { ...choice, privateValues: ['yearlyCost'] },
   page: choice,
 
   // The search of all plans.

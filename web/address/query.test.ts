@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
+import fc from 'fast-check';
 import { type Name, parameters } from './parameters.ts';
 import { join, keepHousehold, parseQuery, split, toLinkQuery, toQuery } from './query.ts';
-import { readShopper, writeShopper } from './shopper.ts';
+import { readShopper, writeAnswers, writeShopper } from './shopper.ts';
 
 test('a name that is not in the table fails the type check, and is dropped from a link', () => {
   const query = parseQuery('age=40&diagnosis=asthma&constructor=1');
@@ -75,4 +76,54 @@ test.each([
 ])('a link to %s has the right organization and owner', (_, changes, expected) => {
   const linked = toLinkQuery(changes, parseQuery(), parseQuery('org=a&plan=silver&owner=c'));
   expect(Object.fromEntries(linked)).toEqual(Object.fromEntries(parseQuery(expected)));
+});
+
+test('no private answer, and nothing that only such an answer offers, changes a link', () => {
+  const secrets = fc.record({
+    income: fc.nat().map(String),
+    premiumMax: fc.constantFrom('', '490.85'),
+    sort: fc.constantFrom('', 'yearlyCost'),
+    coversDrugs: fc.subarray(['coversDrugs']),
+    catastrophic: fc.subarray(['Catastrophic']),
+    variant: fc.constantFrom('-01', '-02', '-03', '-04', '-05', '-06'),
+  });
+  const steps = {
+    place: ({ income }) => ({ income, age: '45' }),
+    renew: ({ variant }) => ({ currentPlan: id(variant) }),
+    compare: ({ variant }) => ({ compare: id(variant) }),
+    lowerPremiums: ({ premiumMax }) => ({ premiumMax }),
+    features: ({ coversDrugs }) => ({ feature: [...coversDrugs, 'isHsaEligible'] }),
+    levels: ({ catastrophic }) => ({ metalLevel: [...catastrophic, 'Bronze'] }),
+    sort: ({ sort }) => ({ sort }),
+    issuer: () => ({ issuer: 'Cedar' }),
+  };
+  const walk = (household, names) => {
+    let query = parseQuery('zipCode=77004');
+    return names.map((name) => {
+      const { shown, hidden } = split(toQuery(steps[name](household), query));
+      query = join(shown, hidden);
+      return `${shown}`;
+    });
+  };
+  const property = fc.property(
+    secrets,
+    secrets,
+    fc.array(fc.constantFrom(...Object.keys(steps))),
+    (one, other, names) => {
+      expect(walk(one, names)).toEqual(walk(other, names));
+    },
+  );
+  fc.assert(property, { seed: 1 });
+});
+
+test('a new income takes back the answers that depended on the old one, and no others', () => {
+  const answered = parseQuery(
+    'age=40&age=41&age=66&income=19000&premiumMax=300&hasNoProgram=0&hasNoProgram=1&hasNoProgram=2&wasDenied=0&getsNoCredit=0&getsNoCredit=1',
+  );
+  const before = readShopper(answered);
+  const change = (changes) => toQuery(writeAnswers(before, { ...before, ...changes }), answered);
+  expect(`${change({ income: 30_000 })}`).toBe(
+    'age=40&age=41&age=66&getsNoCredit=1&hasNoProgram=2&income=30000',
+  );
+  expect(readShopper(change({ householdSize: 4 }))).toEqual({ ...before, householdSize: 4 });
 });

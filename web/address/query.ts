@@ -71,17 +71,35 @@ const revealingVariant = /-0[2-6](?=:\d{4}$)/;
 /** Returns the ID under which a shopper's plan may be in a link: that of the on-exchange variant. */
 export const hideVariant = (objectId: string): string => objectId.replace(revealingVariant, '-01');
 
-function toPublicValue(query: Query, name: string, value: string): string {
-  if (name === 'currentPlan') return revealingVariant.test(value) ? withoutVariant(value) : value;
-  return (name === 'plan' || name === 'compare') && isQuoted(query) ? hideVariant(value) : value;
+/** A current plan loses every variant on the exchange, so that the lack of one reveals nothing either. */
+const exchangeVariant = /-0[1-6]:\d{4}$/;
+
+/** Returns what a link may have in place of a value; undefined if nothing. */
+function toPublicValue(query: Query, name: Name, value: string): string | undefined {
+  if (name === 'currentPlan') return exchangeVariant.test(value) ? withoutVariant(value) : value;
+  if (!isQuoted(query)) return value;
+  const { privateValues }: Parameter = parameters[name];
+  if (privateValues?.includes(value)) return undefined;
+  return name === 'plan' || name === 'compare' ? hideVariant(value) : value;
+}
+
+const names = Object.keys(parameters);
+
+function listPublic(query: Query): [string, string][] {
+  const entries = [...keepPublic(query)].flatMap(([name, value]): [string, string][] => {
+    const shown = isName(name) ? toPublicValue(query, name, value) : undefined;
+    return shown === undefined ? [] : [[name, shown]];
+  });
+  // Otherwise, their order would show which of them have a private part.
+  return isQuoted(query) ? entries.sort(([a], [b]) => names.indexOf(a) - names.indexOf(b)) : entries;
 }
 
 /**
- * Separates the parameters that may be in a link from the private ones. A plan ID with a revealing variant is in both,
+ * Separates the parameters that may be in a link from the private ones. A parameter with a revealing value is in both,
  * masked in the first.
  */
 export function split(query: Query): { readonly shown: Query; readonly hidden: Query } {
-  const shown = keepPublic([...query].map(([name, value]) => [name, toPublicValue(query, name, value)]));
+  const shown = keepPublic(listPublic(query));
   const hidden = keep(
     query,
     (_, name) => `${shown.getAll(name)}` !== `${query.getAll(name)}` || !shown.has(name),

@@ -3,7 +3,7 @@
 import { type Policy, policies } from '../../insurance/rules/quote/policy.ts';
 import type { QuotePerson } from '../../src/plan/types.ts';
 import type { Query } from './query.ts';
-import { hasCare, readShopper, type ShopperPerson } from './shopper.ts';
+import { hasCare, isPriced, readShopper, type ShopperPerson } from './shopper.ts';
 
 /** @param isMedical false for dental plans, which price no care */
 export function toHouseholdRequest(query: Query, isMedical = true) {
@@ -42,6 +42,7 @@ function toPerson(entered: ShopperPerson, isMedical: boolean, losesCredit: boole
     hasOtherPlan,
     getsNoCredit,
     hasNoProgram,
+    wasDenied,
     ...person
   } = entered;
   return {
@@ -52,7 +53,8 @@ function toPerson(entered: ShopperPerson, isMedical: boolean, losesCredit: boole
     ...(hasNoProgram && { program: 'none' }),
     ...(isMedical && {
       ...(pastUse && { pastUse }),
-      ...(hasCare(entered) && (typeof care === 'string' ? { careYear: care } : { care: [...care] })),
+      ...(hasCare(entered) &&
+        (typeof care === 'string' ? { careYear: care } : { care: care.filter(isPriced) })),
       ...(drugs.length > 0 && { drugs: [...drugs] }),
     }),
   };

@@ -1,13 +1,17 @@
 /** Reads and writes the shopper in the page's parameters. `parameters.ts` says which are public. */
 
-import { careYearLabels } from '../../insurance/rules/care/care-years.ts';
+import { careYearLabels, hasDefaultPrice } from '../../insurance/rules/care/care-years.ts';
 import type { Day } from '../../insurance/rules/enrollment/days.ts';
 import { fromCents, toCents } from '../../insurance/rules/money.ts';
+import { medicareAge } from '../../insurance/rules/subsidy/programs.ts';
 import type { Care, CareYearName, Prescription, QuotePerson, QuoteRequest } from '../../src/plan/types.ts';
 import type { Name } from './parameters.ts';
 import type { Changes, Query } from './query.ts';
 
-/** `hasNoProgram`: they say that they do not qualify for the public program that the quote has guessed. */
+/**
+ * `hasNoProgram`: they say that they do not qualify for the public program that the quote has guessed. `wasDenied`: the
+ * reason is Medicaid's work requirement, and that alone is why they get no credit.
+ */
 const flags = [
   'needsNoCoverage',
   'hasOtherPlan',
@@ -16,6 +20,7 @@ const flags = [
   'getsNoCredit',
   'isTribalMember',
   'hasNoProgram',
+  'wasDenied',
 ] as const;
 
 export type Flag = (typeof flags)[number];
@@ -58,6 +63,10 @@ export const defaultCare: readonly Care[] = [];
 const pastUses = ['low', 'medium', 'high'] as const;
 
 export const hasCare = ({ care }: Pick<ShopperPerson, 'care'>): boolean => care.length > 0;
+
+/** Care counts only once its price is known. */
+export const isPriced = ({ service, price }: Care): boolean =>
+  price !== undefined || hasDefaultPrice(service);
 
 export const isCareYear = (name: string): name is CareYearName => Object.hasOwn(careYearLabels, name);
 
@@ -114,6 +123,23 @@ export function toLaterIncome(query: Query): Changes {
   if (monthlyIncome === undefined) return {};
   const income = `${fromCents(12 * toCents(monthlyIncome))}`;
   return { income, confirmedIncome: income, earnedIncome: '', monthlyIncome: '' };
+}
+
+/** Takes back a person's answer that they do not qualify for a public program, and what followed from it. */
+export const withProgram = (person: ShopperPerson): ShopperPerson => ({
+  ...person,
+  hasNoProgram: false,
+  wasDenied: false,
+  ...(person.wasDenied && { getsNoCredit: false }),
+});
+
+/** Returns the changes for new answers. With another income, those that depended on the old one are asked again. */
+export function writeAnswers(before: Shopper, after: Shopper): Changes {
+  if (before.income === after.income && before.monthlyIncome === after.monthlyIncome)
+    return writeShopper(after);
+  // Medicare does not depend on the income.
+  const people = after.people.map((person) => (person.age < medicareAge ? withProgram(person) : person));
+  return { ...writeShopper({ ...after, people }), premiumMax: '' };
 }
 
 export function writeShopper(shopper: Shopper): Changes {

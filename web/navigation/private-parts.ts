@@ -55,17 +55,19 @@ function store(parts: Parts): void {
   }
 }
 
+export const makeKey = (): string =>
+  String.fromCharCode(...crypto.getRandomValues(new Uint8Array(16)).map((byte) => 97 + (byte % 26)));
+
 export function toKey(text: string): string {
   for (const [key, each] of known) if (each === text) return key;
-  const letters = crypto.getRandomValues(new Uint8Array(16)).map((byte) => 97 + (byte % 26));
-  const key = String.fromCharCode(...letters);
+  const key = makeKey();
   known.set(key, text);
   return key;
 }
 
 /** Stores what the tab now shows, and returns its key. */
-export function keepPart(text: string): string {
-  const key = toKey(text);
+export function keepPart(text: string, key = toKey(text)): string {
+  known.set(key, text);
   store({ ...shown, [key]: text });
   return key;
 }

@@ -23,7 +23,10 @@ export function Deferred(props: {
   const kept = useRef<ComponentChildren>(null);
   const [due, setDue] = useState(props.isUrgent ? of : undefined);
   const isDue = due === of;
-  const isWaiting = !isDue && phone.matches && !element.current?.contains(document.activeElement);
+  // While the focus moves to a button of a sheet, nothing has it. Hiding the sheet then would swallow the tap.
+  const isInUse =
+    element.current?.contains(document.activeElement) || element.current?.querySelector('dialog[open]');
+  const isWaiting = !isDue && phone.matches && !isInUse;
   if (!isWaiting) kept.current = props.children;
   useLayoutEffect(() => {
     if (isDue) return;

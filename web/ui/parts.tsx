@@ -7,6 +7,7 @@ import { t } from '../messages/language.ts';
 import { toLevelName, toVariantLabel } from '../messages/levels.ts';
 import { toHref } from '../navigation/location.ts';
 import { siteName } from '../site.ts';
+import { Slow } from './slow.tsx';
 
 /** A link to another state of the page. */
 export function Link(props: {
@@ -39,6 +40,7 @@ export function Loaded<Value>(props: {
   return (
     <>
       <Failure of={props.of} />
+      {isOld && error === undefined && <Slow />}
       {value === undefined && error === undefined && <p class="soft">{t('Loading…')}</p>}
       {value !== undefined && <div aria-busy={isOld}>{props.children(value)}</div>}
     </>

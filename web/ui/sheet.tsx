@@ -1,34 +1,41 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../messages/language.ts';
+import { enterSheet } from '../navigation/sheet-entry.ts';
+import { unfoldInvalid } from './unfold-invalid.ts';
 
 /** Opens the sheet with this ID. */
 export const openSheet = (id: string): void =>
   void document.querySelector(`dialog#${id}`)?.dispatchEvent(new Event('open'));
-
-/** Closes the sheet that contains the control that was used. */
-const closeSheet = (event: { readonly currentTarget: Element }): void =>
-  event.currentTarget.closest('dialog')?.close();
 
 interface Props {
   readonly id: string;
   readonly label: string;
   /** The text of the button that closes it. */
   readonly done?: string;
-  /** Whether the close button is the primary action. */
+  /** Whether the close button is the primary action. It then points to any field that is unfinished. */
   readonly isDoneNext?: boolean;
+  readonly onDone?: () => void;
   readonly children: ComponentChildren;
 }
 
-/** Opens above the page, and closes with its button, Escape, or a tap next to it. */
-export function Sheet({ id, label, done = t('Close'), isDoneNext, children }: Props) {
+/** Opens above the page, and closes with its button, Escape, Back, or a tap next to it. */
+export function Sheet({ id, label, done = t('Close'), isDoneNext, onDone, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   // A closed sheet has no content, which would slow down every change of the page.
   const [isOpen, setOpen] = useState(false);
   useLayoutEffect(() => dialog.current?.addEventListener('open', () => setOpen(true)), []);
   useLayoutEffect(() => {
-    if (isOpen) dialog.current?.showModal();
+    if (!isOpen) return;
+    dialog.current?.showModal();
+    return enterSheet(() => dialog.current?.close());
   }, [isOpen]);
+  const finish = () => {
+    const fields = [...(dialog.current?.querySelectorAll('input') ?? [])];
+    if (isDoneNext && !fields.every((field) => field.reportValidity())) return;
+    onDone?.();
+    dialog.current?.close();
+  };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: The browser closes a dialog on Escape.
     <dialog
@@ -37,7 +44,11 @@ export function Sheet({ id, label, done = t('Close'), isDoneNext, children }: Pr
       onClose={() => setOpen(false)}
       class="sheet card"
       aria-label={label}
-      onClick={(event) => event.target === event.currentTarget && closeSheet(event)}
+      // A second tap on the button that opens it must not close it again.
+      onClick={({ target, currentTarget, detail }) =>
+        target === currentTarget && detail < 2 && currentTarget.close()
+      }
+      onInvalidCapture={unfoldInvalid}
     >
       <div class={id}>
         {/* Focuses the heading rather than a field, so that the sheet opens at its top and without the on-screen keyboard. */}
@@ -47,7 +58,7 @@ export function Sheet({ id, label, done = t('Close'), isDoneNext, children }: Pr
         {isOpen && children}
       </div>
       <p>
-        <button class={isDoneNext ? 'go' : undefined} type="button" onClick={closeSheet}>
+        <button class={isDoneNext ? 'go' : undefined} type="button" onClick={finish}>
           {done}
         </button>
       </p>

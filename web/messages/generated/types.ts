@@ -24,10 +24,8 @@ export interface Texts {
   "This site has not been checked for updates since {date}. Plans and prices may have changed.": { date: string | number };
   "Try again": {  };
   "Loading…": {  };
-  "Clients": {  };
   "Save household": {  };
-  "Employers": {  };
-  "Market position": {  };
+  "To keep your answers for later, check the box and save the link.": {  };
   "What you enter stays on this device.": {  };
   "This view could not be loaded. Check your connection, and reload the page.": {  };
   "Close": {  };
@@ -208,6 +206,7 @@ export interface Texts {
   "Amounts for {planYear} use that year’s ages ({ages}) and an income of {income}.": { planYear: string | number; ages: string | number; income: string | number };
   "ZIP codes and cities: GeoNames (geonames.org), CC BY 4.0.": {  };
   "Counties: US Census Bureau.": {  };
+  "This product uses publicly available data courtesy of the U.S. National Library of Medicine (NLM), National Institutes of Health, Department of Health and Human Services; NLM is not responsible for the product and does not endorse or recommend this or any other product.": {  };
   "Download (.xlsx)": {  };
   "Preparing…": {  };
   "Plans": {  };
@@ -298,6 +297,14 @@ export interface Texts {
   "Full price, $": {  };
   "More care": {  };
   "Choose a service": {  };
+  "Service": {  };
+  "A price that we fill in is only a rough guide. Change it if you know yours.": {  };
+  "We have no typical price for this. Ask the provider’s office, or look at an earlier bill or explanation of benefits.": {  };
+  "Not counted, for lack of a price: {names}.": { names: string | number };
+  "Add the price": {  };
+  "Choose one from the list, or clear this field.": {  };
+  "We removed the answers for person {number}.": { number: string | number };
+  "Same person? Keep them": {  };
   "Back to plans": {  };
   "Add to comparison": {  };
   "Compare with {year}": { year: string | number };
@@ -366,7 +373,10 @@ export interface Texts {
   "Each plan’s SBC has the details.": {  };
   "Find your {year} plan": { year: string | number };
   "No plan matches. Try fewer words, or the ID on your renewal notice.": {  };
-  "We cannot find your current plan among those sold at this address. Select it again.": {  };
+  "We cannot find your current plan among those sold at this address.": {  };
+  "Change the plan or the address": {  };
+  "Go on without it": {  };
+  "This is taking longer than usual. Check your connection.": {  };
   "Monthly premium in {year}": { year: string | number };
   "Change per month": {  };
   "Compare and print": {  };
@@ -704,7 +714,8 @@ export interface Texts {
   "After you update your application, your plan costs {now} a month.": { now: string | number };
   "After you update your application, your plan goes from {before} to {now} a month.": { before: string | number; now: string | number };
   "We assume that your income was the same in {year}.": { year: string | number };
-  "You had no tax credit in {year}, so you are billed the full premium.": { year: string | number };
+  "Without a tax credit in {year}, you are billed the full premium.": { year: string | number };
+  "Not sold at this address": {  };
   "Update your application for {year}.": { year: string | number };
   "Immigration documents, for anyone who is not a citizen": {  };
   "It costs {amount} a month after your tax credit.": { amount: string | number };
@@ -715,6 +726,8 @@ export interface Texts {
   "Look up your drugs": {  };
   "Lowest expected cost and worst case": {  };
   "Medicaid and CHIP are open all year.": {  };
+  "Apply for everyone by {day}.": { day: string | number };
+  "Medicaid and CHIP are open all year, but if they turn down a later application, it may be too late for a plan.": {  };
   "Members of a federally recognized tribe can enroll through the Marketplace in any month.": {  };
   "Networks differ, even among one insurer’s plans.": {  };
   "Outside open enrollment": {  };

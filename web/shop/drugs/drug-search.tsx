@@ -35,6 +35,7 @@ export function DrugSearch({ onAdd }: { readonly onAdd: (rxcui: string, name: st
       <SearchField
         id="drug"
         label={t('Add a drug by its brand or generic name')}
+        unfinished={t('Choose one from the list, or clear this field.')}
         spellcheck={false}
         maxLength={100}
         value={text ?? ''}

@@ -4,6 +4,7 @@ import type { Prescription, Quote } from '../../../src/plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { readAmount, toAmountAttributes } from '../../ui/amount.ts';
 import { Field } from '../../ui/field.tsx';
+import { onFirstTap } from '../../ui/first-tap.ts';
 import { DrugSearch } from './drug-search.tsx';
 import { nameLabel } from './words.ts';
 
@@ -124,7 +125,7 @@ function DrugEntry(props: {
           </small>
         </div>
       </details>
-      <button type="button" class="plain" onClick={props.onRemove}>
+      <button type="button" class="plain" onClick={onFirstTap(props.onRemove)}>
         {t('Remove')}
         <span class="hide"> {name}</span>
       </button>

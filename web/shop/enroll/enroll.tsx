@@ -7,7 +7,7 @@ import {
 } from '../../../insurance/rules/enrollment/calendar.ts';
 import { splitVariant, toShownId } from '../../../src/plan/id.ts';
 import { findKind } from '../../../src/plan/kind.ts';
-import type { Plan } from '../../../src/plan/types.ts';
+import type { Plan, Quote } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';
 import { site, siteName } from '../../site.ts';
@@ -15,14 +15,18 @@ import { findExchange, type StateAndYear } from '../../ui/exchange.ts';
 import { Contact, PhoneLink } from '../../ui/help.tsx';
 import { Note } from '../../ui/note.tsx';
 import { OutLink } from '../../ui/parts.tsx';
+import { ProgramSteps } from '../finder/programs.tsx';
 import type { QuotedPlan } from '../finder/quotes.ts';
+import { readSituation } from '../finder/situation.ts';
 import { readCalendar } from '../finder/start-date.ts';
 import { noteCovered, toPremiumFigure } from '../plan/figures.ts';
 import { concludeDeadline, OtherWays } from './deadline.tsx';
 import { CheckCare, ReadyList } from './get-ready.tsx';
 
 export interface Step {
-  readonly market: StateAndYear;
+  readonly query: Query;
+  /** The shopper's quote, if there is one. */
+  readonly market: StateAndYear | Quote;
   /** Undefined if none is chosen yet. */
   readonly plan: Plan | undefined;
   readonly offer: QuotedPlan | undefined;
@@ -32,12 +36,12 @@ export interface Step {
   readonly calendar: Calendar | undefined;
 }
 
-export function toStep(query: Query, market: StateAndYear, plan?: Plan, offer?: QuotedPlan): Step {
+export function toStep(query: Query, market: Step['market'], plan?: Plan, offer?: QuotedPlan): Step {
   const { market: kind, variant, isDental = false } = plan === undefined ? {} : findKind(plan);
   const seller = kind === 'small-group' ? 'employer' : variant === '00' ? 'insurer' : 'exchange';
   const { state, planYear } = market;
   const calendar = readCalendar(query, { state: state ?? '', planYear });
-  const step = { market, plan, offer, seller, isDental } as const;
+  const step = { query, market, plan, offer, seller, isDental } as const;
   const isSoldAllYear = seller === 'employer' || (seller === 'insurer' && isDental);
   if (isSoldAllYear && calendar.status !== 'year-over') return { ...step, calendar: undefined };
   return { ...step, calendar: state && planYear ? calendar : withoutDates(calendar) };
@@ -70,7 +74,7 @@ export function HowToEnroll({ step }: { readonly step: Step }) {
 
 /** Where to apply, for which plan, and whom to call. */
 export function Apply({ step }: { readonly step: Step }) {
-  const { market, plan, offer, seller, calendar } = step;
+  const { query, market, plan, offer, seller, calendar } = step;
   const exchange = findExchange(market);
   const isOnExchange = seller === 'exchange';
   const where = {
@@ -80,6 +84,9 @@ export function Apply({ step }: { readonly step: Step }) {
   };
   return (
     <>
+      {'people' in market && (
+        <ProgramSteps query={query} quote={market} situation={readSituation(query, market)} />
+      )}
       {calendar && calendar.deadline === undefined && (
         <OtherWays market={market} mayBeOpen={calendar.status !== 'closed' || isTimeForNextYear(calendar)} />
       )}

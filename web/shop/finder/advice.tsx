@@ -9,14 +9,14 @@ import { join } from '../../../insurance/rules/sentences.ts';
 import { medicareAge } from '../../../insurance/rules/subsidy/programs.ts';
 import type { Quote } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
-import { readShopper } from '../../address/shopper.ts';
-import { say, t } from '../../messages/language.ts';
+import { isPriced, readShopper } from '../../address/shopper.ts';
+import { say, t, toList, toServiceName } from '../../messages/language.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import type { Headline } from '../../ui/band.tsx';
 import { describeChance, describeDeadline, describeWithoutGap } from '../../ui/deadline.ts';
 import { describeCheaperOffer, describeJobDeadline, describeTimeToJoin } from '../../ui/job-plan.ts';
 import { Note } from '../../ui/note.tsx';
-import { OutLink } from '../../ui/parts.tsx';
+import { Link, OutLink } from '../../ui/parts.tsx';
 import { openSheet } from '../../ui/sheet.tsx';
 import { findApplication } from '../enroll/exchanges.ts';
 import { concludeIncome } from '../income/conclusion.ts';
@@ -25,8 +25,8 @@ import { describeSharedNotes } from './card-notes.ts';
 import { AddIncome } from './income.tsx';
 import { describeFictional, findNoPlans, isUrgent, listDataWarnings } from './notes.tsx';
 import { PolicyNote } from './policy-note.tsx';
-import { NoProgramNote, ProgramNote, WorkRequirement } from './programs.tsx';
-import { describeUnknownPlan, readKind, toRequest } from './quotes.ts';
+import { NoProgramNote, ProgramSteps, WorkRequirement } from './programs.tsx';
+import { readKind, toRequest } from './quotes.ts';
 import { concludeSecond } from './situation.ts';
 import { readCalendar } from './start-date.ts';
 
@@ -41,7 +41,16 @@ interface Result {
 
 type Notes = Generator<VNode>;
 
-/** Returns the weightiest first, because only that one stands above the plans. */
+/** The keys of the notes that no other may displace: someone needs none of these plans, or an answer is not counted. */
+const pinned: readonly unknown[] = ['programs', 'current', 'unpriced'];
+
+/** Above the plans stand only these, and the weightiest note. */
+export function divideAdvice(advice: readonly VNode[]): readonly [above: VNode[], below: VNode[]] {
+  const isAbove = ({ key }: VNode, at: number) => at === 0 || pinned.includes(key);
+  return [advice.filter(isAbove), advice.filter((note, at) => !isAbove(note, at))];
+}
+
+/** Returns the weightiest first. */
 export function listAdvice(result: Result): VNode[] {
   const hasPlans = !findNoPlans(result.quote);
   return [
@@ -81,23 +90,32 @@ function* notePrices({ query, quote, situation: { calendar, split } }: Result): 
       />
     );
   if (quote.needsZipCode) yield <ZipCodeQuestion key="zip" county={say.place(quote.countyName)} />;
-  if (query.has('currentPlan') && !quote.renewal) yield warn(describeUnknownPlan());
+  if (query.has('currentPlan') && !quote.renewal) yield <UnknownPlan key="current" />;
   if (findNote(quote, 'no-income')) yield <AddIncome key="income" query={query} quote={quote} />;
+  yield* noteUnpricedCare(query, quote);
   if (split) yield <PolicyNote key="policy" query={query} quote={quote} split={split} />;
+}
+
+function* noteUnpricedCare(query: Query, quote: Quote): Notes {
+  const unpriced = readShopper(query).people.flatMap(({ care }, at) =>
+    typeof care === 'string' || !quote.people[at]?.isQuoted ? [] : care.filter((each) => !isPriced(each)),
+  );
+  if (unpriced.length === 0 || readKind(query) === 'dental') return;
+  const names = toList([...new Set(unpriced.map(({ service }) => toServiceName(service)))]);
+  yield (
+    <Note key="unpriced" isWarning text={t('Not counted, for lack of a price: {names}.', { names })}>
+      <button type="button" class="link" aria-haspopup="dialog" onClick={() => openSheet('care')}>
+        {t('Add the price')}
+      </button>
+    </Note>
+  );
 }
 
 function* notePeople({ query, quote, situation, headline, renewal }: Result): Notes {
   const { kind, programs, calendar } = situation;
   const isInHeadline = kind === 'program' && programs.length === 1 && headline !== renewal?.conclusion;
-  for (const code of programs)
-    yield (
-      <ProgramNote
-        key={code}
-        shopper={readShopper(query)}
-        isSplit={situation.split !== undefined}
-        {...{ code, quote, isInHeadline }}
-      />
-    );
+  if (programs.length > 0)
+    yield <ProgramSteps key="programs" {...{ query, quote, situation, isInHeadline }} />;
   if (situation.facesWorkRequirement) yield <WorkRequirement key="work" />;
   if (kind === 'program' && calendar.deadline !== undefined && !programs.includes('medicare'))
     yield (
@@ -173,6 +191,18 @@ function* noteRest({ query, quote, situation: { split, mayHaveOffer } }: Result)
 
 /** These amounts follow from an estimated income. Rounding down keeps a limit such as "at most $493" true. */
 const withoutCents = (text: string): string => text.replaceAll(/(\$[\d,]+)\.\d\d/g, '$1');
+
+const UnknownPlan = () => (
+  <Note isWarning text={t('We cannot find your current plan among those sold at this address.')}>
+    <button type="button" class="link" aria-haspopup="dialog" onClick={() => openSheet('household')}>
+      {t('Change the plan or the address')}
+    </button>
+    <span class="screen">{' · '}</span>
+    <Link to={{ currentPlan: '', previousIncome: '', losesCredit: '' }} class="screen">
+      {t('Go on without it')}
+    </Link>
+  </Note>
+);
 
 const OfferQuestion = () => (
   <Note

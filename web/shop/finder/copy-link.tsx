@@ -42,7 +42,8 @@ export function CopyLink(props: { readonly class?: string }) {
         <small>
           {t(
             'The link always includes the location, ages and selected plans. Without your income, it shows full prices.',
-          )}
+          )}{' '}
+          {t('To keep your answers for later, check the box and save the link.')}
         </small>
         <p class="row">
           <button type="button" onClick={copy}>

@@ -5,6 +5,7 @@ import type { Quote } from '../../../src/plan/types.ts';
 import { hasPlace, keepHousehold, type Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { say, t } from '../../messages/language.ts';
+import { forgetDraft } from '../../navigation/draft.ts';
 import { hasPlaceToReturnTo, returnToPlace } from '../../navigation/place.ts';
 import { isInvalid } from '../../problem.ts';
 import { Band, type Headline } from '../../ui/band.tsx';
@@ -16,11 +17,12 @@ import { Note } from '../../ui/note.tsx';
 import { loadScript } from '../../ui/on-demand.tsx';
 import { Failure, FrozenWhileBusy, OutLink, useTitle } from '../../ui/parts.tsx';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
+import { Slow } from '../../ui/slow.tsx';
 import { findApplication } from '../enroll/exchanges.ts';
 import { NextStep } from '../enroll/next-step.tsx';
 import type { RenewalCard } from '../renewal/renewal.tsx';
 import type { Renewing } from '../renewal/renewing.ts';
-import { listAdvice } from './advice.tsx';
+import { divideAdvice, listAdvice } from './advice.tsx';
 import { conclude, describeList } from './conclusion.ts';
 import { HouseholdForm } from './household-form.tsx';
 import { askAboutIncome, MonthlyAnswers } from './monthly-question.tsx';
@@ -75,6 +77,8 @@ function Results({ query }: { readonly query: Query }) {
       query.get('coverageEnds'),
       query.get('confirmedIncome'),
       query.get('policy'),
+      // The request lacks care that has no price yet.
+      query.getAll('care'),
     ]),
   );
   const { quote, extras, quoted = query, refusal } = found.value ?? {};
@@ -117,11 +121,12 @@ function Results({ query }: { readonly query: Query }) {
         {!question && quote && hasProgram && <Apply quote={quote} program={situation.programs[0]} />}
       </Band>
       <Failure of={found} />
+      {isBusy && <Slow />}
       {question && <MonthlyAnswers query={quoted} />}
       {quote && situation && headline && !question && (
         <Plans {...{ query, quoted, quote, renewal, situation, headline, hasProgram, isBusy }} />
       )}
-      <Sheet id="household" label={t('Your household')} done={t('Cancel')}>
+      <Sheet id="household" label={t('Your household')} done={t('Cancel')} onDone={forgetDraft}>
         <HouseholdForm query={query} quote={quote} />
       </Sheet>
     </div>
@@ -203,7 +208,7 @@ function Plans(props: {
   const picked = renewing?.items ?? (quote.picks ?? []).map(({ item }) => item);
   const scale = toScale([...picked, ...quote.items]);
   const [first] = picked;
-  const notesAbove = hasProgram ? advice.length : 1;
+  const [above, below] = hasProgram ? [advice, []] : divideAdvice(advice);
   const showsPlans = isUnfolded || !hasProgram;
   const picks = renewal ? (
     <renewal.Card query={query} of={renewal.of} scale={scale} />
@@ -215,7 +220,7 @@ function Plans(props: {
   return (
     <>
       <div class="card answer">
-        {advice.slice(0, notesAbove)}
+        {above}
         {hasProgram ? (
           <details
             class="fold full-price"
@@ -228,7 +233,7 @@ function Plans(props: {
         ) : (
           picks
         )}
-        {advice.slice(notesAbove)}
+        {below}
         {!hasProgram && readKind(quoted) === '' && (
           <Timing query={quoted} quote={quote} calendar={situation.calendar} picked={picked} />
         )}

@@ -1,46 +1,21 @@
-import { useState } from 'preact/hooks';
-import { fromCents, toCents } from '../../../insurance/rules/money.ts';
-import { canIncomeHaveChanged, findChangedIncome } from '../../../insurance/rules/subsidy/changed-income.ts';
-import type { Shopper } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
 import { Field } from '../../ui/field.tsx';
 import { Options } from '../../ui/options.tsx';
-import { IncomeInput, readIncome } from './income.tsx';
-
-type Incomes = Pick<Shopper, 'income' | 'earnedIncome' | 'monthlyIncome' | 'confirmedIncome'>;
-
-/** Reads `IncomeFields`. Returns undefined if a changed income lacks one of its two amounts. */
-export function readIncomes(form: HTMLFormElement, shopper: Shopper): Incomes | undefined {
-  const [income, earnedIncome, monthlyIncome] = (['income', 'earnedIncome', 'monthlyIncome'] as const).map(
-    (name) => readIncome(form, name),
-  );
-  const data = new FormData(form);
-  if (data.has('hasChanged'))
-    return earnedIncome === undefined || monthlyIncome === undefined
-      ? undefined
-      : { earnedIncome, ...findChangedIncome(earnedIncome, monthlyIncome, new Date()) };
-  const isMonthly = income !== undefined && data.get('period') === 'month';
-  const yearly = isMonthly ? fromCents(12 * toCents(income)) : income;
-  return {
-    income: yearly,
-    earnedIncome,
-    monthlyIncome,
-    confirmedIncome: isMonthly ? yearly : shopper.confirmedIncome,
-  };
-}
+import type { Answering } from './answers.ts';
+import { AmountInput } from './income.tsx';
 
 /** Asks for the year's income, or for its two parts if it has changed. */
-export function IncomeFields(props: {
-  readonly shopper: Shopper;
-  readonly year: number;
-  /** Whether the place is known to have plans for that year. */
-  readonly isYearKnown: boolean;
-}) {
-  const { shopper, year } = props;
-  const [period, setPeriod] = useState<'year' | 'month'>('year');
-  const [isChecked, setChecked] = useState(shopper.monthlyIncome !== undefined);
-  const canChange = canIncomeHaveChanged(year, new Date());
-  const hasChanged = canChange && isChecked;
+export function IncomeFields(
+  props: Answering & {
+    readonly year: number;
+    /** Whether the place is known to have plans for that year. */
+    readonly isYearKnown: boolean;
+    /** Whether a part of that year has passed. */
+    readonly canChange: boolean;
+  },
+) {
+  const { answers, onChange, year, canChange } = props;
+  const hasChanged = canChange && answers.hasIncomeChanged;
   const label = props.isYearKnown
     ? t('Household income in {year}', { year })
     : t('Expected household income');
@@ -52,13 +27,13 @@ export function IncomeFields(props: {
       </small>
       {!hasChanged && (
         <div class="per">
-          <IncomeInput id="income" name="income" amount={shopper.income} describedBy="which-income" />
+          <AmountInput {...props} name="income" describedBy="which-income" />
           <Options
             name="period"
             label={t('Per')}
             texts={{ year: t('Year'), month: t('Month') }}
-            value={period}
-            onChange={setPeriod}
+            value={answers.period}
+            onChange={(period) => onChange({ period })}
           />
         </div>
       )}
@@ -66,9 +41,8 @@ export function IncomeFields(props: {
         <label class="check">
           <input
             type="checkbox"
-            name="hasChanged"
-            checked={isChecked}
-            onChange={() => setChecked(!isChecked)}
+            checked={hasChanged}
+            onChange={() => onChange({ hasIncomeChanged: !hasChanged })}
           />
           {t('My income has changed')}
         </label>
@@ -76,15 +50,10 @@ export function IncomeFields(props: {
       {hasChanged && (
         <>
           <Field for="earnedIncome" label={t('Earned so far this year')}>
-            <IncomeInput id="earnedIncome" name="earnedIncome" amount={shopper.earnedIncome} />
+            <AmountInput {...props} name="earnedIncome" />
           </Field>
           <Field for="monthlyIncome" label={t('Monthly income from now on')}>
-            <IncomeInput
-              id="monthlyIncome"
-              name="monthlyIncome"
-              amount={shopper.monthlyIncome}
-              describedBy="which-monthly"
-            />
+            <AmountInput {...props} name="monthlyIncome" describedBy="which-monthly" />
             <small id="which-monthly">{t('Include unemployment benefits.')}</small>
           </Field>
         </>

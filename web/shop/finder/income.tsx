@@ -1,31 +1,23 @@
-import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import type { Quote } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
 import { readAmount, toAmountAttributes } from '../../ui/amount.ts';
 import { Note } from '../../ui/note.tsx';
+import { type AmountName, type Answering, toAmountText } from './answers.ts';
 import { changeShopper } from './change-shopper.ts';
 
-/** Reads an `IncomeInput`. */
-export const readIncome = (form: HTMLFormElement, name: string): number | undefined =>
-  readAmount(`${new FormData(form).get(name) ?? ''}`);
-
-export function IncomeInput(props: {
-  readonly id: string;
-  readonly name: string;
-  readonly amount: number | undefined;
-  readonly describedBy?: string;
-}) {
-  const { amount } = props;
+/** A field for dollars in the household's form. */
+export function AmountInput(props: Answering & { readonly name: AmountName; readonly describedBy?: string }) {
+  const { name } = props;
   return (
     <input
-      id={props.id}
-      name={props.name}
+      id={name}
       placeholder="$"
       {...toAmountAttributes()}
       aria-describedby={props.describedBy}
-      defaultValue={Number.isFinite(amount) ? toMoney(amount) : ''}
+      value={props.answers[name]}
+      onInput={({ currentTarget }) => props.onChange({ [name]: currentTarget.value })}
     />
   );
 }
@@ -44,11 +36,18 @@ export function IncomeForm(props: {
       class="inline row screen"
       onSubmit={(event) => {
         event.preventDefault();
-        changeShopper({ ...shopper, [name]: readIncome(event.currentTarget, name) });
+        changeShopper({ ...shopper, [name]: readAmount(`${new FormData(event.currentTarget).get(name)}`) });
       }}
     >
       <label for={id}>{props.label}</label>
-      <IncomeInput key={shopper[name]} id={id} name={name} amount={shopper[name]} />
+      <input
+        key={shopper[name]}
+        id={id}
+        name={name}
+        placeholder="$"
+        {...toAmountAttributes()}
+        defaultValue={toAmountText(shopper[name])}
+      />
       <button type="submit">{t('Update')}</button>
     </form>
   );

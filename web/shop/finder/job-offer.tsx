@@ -1,24 +1,20 @@
-import { useState } from 'preact/hooks';
-import type { Shopper } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
 import { Field } from '../../ui/field.tsx';
-import { IncomeInput } from './income.tsx';
-import type { Draft } from './person-fields.tsx';
+import type { Answering } from './answers.ts';
+import { AmountInput } from './income.tsx';
 
 const workingAge = 16;
 
-/** Asks whose job offers health insurance, and at what price. The household's form reads the answers. */
-export function JobOfferFields(props: {
-  readonly drafts: readonly Draft[];
-  readonly offer: Shopper['jobOffer'];
-}) {
-  const { drafts, offer } = props;
-  const [employee, setEmployee] = useState(offer?.employee ?? -1);
+/** Asks whose job offers health insurance, and at what price. */
+export function JobOfferFields(props: Answering) {
+  const { drafts } = props.answers;
+  const employee = drafts.findIndex(({ hasJobOffer }) => hasJobOffer);
+  const setEmployee = (index: number) =>
+    props.onChange({ drafts: drafts.map((draft, at) => ({ ...draft, hasJobOffer: at === index })) });
   const people = drafts.flatMap(({ age }, index) => (index === 0 || age !== '' ? { age, index } : []));
   const workers = people.filter(
     ({ age, index }) => age === '' || Number(age) >= workingAge || index === employee,
   );
-  const chosen = people.some(({ index }) => index === employee) ? employee : -1;
   const toText = (index: number, age: string) =>
     index < 0
       ? t('No')
@@ -33,13 +29,13 @@ export function JobOfferFields(props: {
             type="radio"
             name="employee"
             value={index}
-            checked={index === chosen}
+            checked={index === employee}
             onChange={() => setEmployee(index)}
           />
           {toText(index, age)}
         </label>
       ))}
-      {chosen >= 0 && (
+      {employee >= 0 && (
         <>
           <small id="which-price">
             {t('Enter what you would pay for the job’s cheapest plan. If you don’t know, leave it empty.')}
@@ -54,7 +50,7 @@ export function JobOfferFields(props: {
                   : t('Monthly price for the whole family')
               }
             >
-              <IncomeInput id={name} name={name} amount={offer?.[name]} describedBy="which-price" />
+              <AmountInput {...props} name={name} describedBy="which-price" />
             </Field>
           ))}
         </>

@@ -86,7 +86,7 @@ export function OfferNotes({ query, quote }: { readonly query: Query; readonly q
       <GlossaryButton />
       {/* A published page has its credits in the footer. */}
       {!isPublished && <p>{t(placesCredit)}</p>}
-      {!isPublished && query.has('drug') && <p lang="en">{rxTermsCredit}</p>}
+      {!isPublished && query.has('drug') && <p>{t(rxTermsCredit)}</p>}
     </section>
   );
 }

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { type Flag, relationships } from '../../address/shopper.ts';
 import { type Text, t } from '../../messages/language.ts';
-import type { Draft } from './person-fields.tsx';
+import type { Draft } from './answers.ts';
 import { relationshipTexts } from './summary.ts';
 
 const isAged = ({ age }: Draft, from: number, to = Infinity): boolean =>
@@ -106,7 +106,6 @@ function Question(props: Props & { readonly question: (typeof questions)[number]
                 type="checkbox"
                 // A yes for nobody would be ignored in silence.
                 required={!hasAnswer}
-                onInvalid={({ currentTarget }) => currentTarget.closest('details')?.setAttribute('open', '')}
                 checked={draft[flag] === true}
                 onChange={() => change({ [flag]: !draft[flag] })}
               />

@@ -10,6 +10,7 @@ import { countPlans, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { Failure } from '../../ui/parts.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
+import { Slow } from '../../ui/slow.tsx';
 import { postQuote, toRequest } from './quotes.ts';
 
 const typingPauseMs = 500;
@@ -41,7 +42,13 @@ export function PlanSearch(props: Props) {
     const plan = all?.find(({ objectId }) => objectId === chosen || objectId === withoutVariant(chosen));
     return (
       <p class="chosen row">
-        <PlanName plan={plan ?? { objectId: chosen }} hasInsurer />
+        {plan === undefined && all?.length ? (
+          <span>
+            {toShownId(chosen)} <small>{t('Not sold at this address')}</small>
+          </span>
+        ) : (
+          <PlanName plan={plan ?? { objectId: chosen }} hasInsurer />
+        )}
         <button type="button" class="link" onClick={() => onChoose('')}>
           {t('Change')}
         </button>
@@ -63,6 +70,7 @@ export function PlanSearch(props: Props) {
         onInput={setText}
       />
       <Failure of={found} />
+      {found.isOld && found.error === undefined && <Slow />}
       <small role="status">
         {all === undefined
           ? found.error === undefined && t('Loading…')

@@ -1,13 +1,16 @@
 /** The people who probably get a public program instead of a plan. */
 import { useState } from 'preact/hooks';
 import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { Situation } from '../../../insurance/rules/quote/situation.ts';
 import { join } from '../../../insurance/rules/sentences.ts';
 import { programNames } from '../../../insurance/rules/subsidy/program-names.ts';
 import { pediatricAgeLimit } from '../../../insurance/rules/subsidy/programs.ts';
 import { workIncome } from '../../../insurance/rules/subsidy/work-requirement.ts';
 import type { Quote } from '../../../src/plan/types.ts';
-import type { Shopper, ShopperPerson } from '../../address/shopper.ts';
+import type { Query } from '../../address/query.ts';
+import { readShopper, type Shopper, type ShopperPerson, withProgram } from '../../address/shopper.ts';
 import { t, toList } from '../../messages/language.ts';
+import { toDayName } from '../../ui/deadline.ts';
 import { Note } from '../../ui/note.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { OutLink } from '../../ui/parts.tsx';
@@ -25,16 +28,33 @@ const changePeople = (shopper: Shopper, toChanges: ToChanges): void =>
     people: shopper.people.map((each, at) => ({ ...each, ...toChanges(each, at) })),
   });
 
-export function ProgramNote(props: {
+/** What each group of people with a public program should do, and by when. */
+export function ProgramSteps(props: {
+  readonly query: Query;
+  readonly quote: Quote;
+  readonly situation: Situation;
+  readonly isInHeadline?: boolean;
+}) {
+  const { query, quote, situation, isInHeadline = false } = props;
+  const shopper = readShopper(query);
+  return (
+    <>
+      {situation.programs.map((code) => (
+        <ProgramNote key={code} {...{ code, shopper, quote, situation, isInHeadline }} />
+      ))}
+    </>
+  );
+}
+
+function ProgramNote(props: {
   readonly code: keyof typeof programNames;
   readonly shopper: Shopper;
   readonly quote: Quote;
+  readonly situation: Situation;
   /** Whether the headline already names the only program. */
   readonly isInHeadline: boolean;
-  /** Whether another note says whom the prices are for. */
-  readonly isSplit: boolean;
 }) {
-  const { code, shopper, quote, isInHeadline } = props;
+  const { code, shopper, quote, situation, isInHeadline } = props;
   const [isAsking, setAsking] = useState(false);
   const has = (index: number) => quote.people[index]?.program === code;
   const members = shopper.people.filter((_, index) => has(index));
@@ -45,12 +65,17 @@ export function ProgramNote(props: {
     changePeople(
       shopper,
       (each, at) =>
-        has(at) && { hasNoProgram: true, ...(withoutCredit.includes(each) && { getsNoCredit: true }) },
+        has(at) && {
+          hasNoProgram: true,
+          ...(withoutCredit.includes(each) && !each.getsNoCredit && { getsNoCredit: true, wasDenied: true }),
+        },
     );
   };
   return (
     <Note {...(!isInHeadline && { text: describeMembers(members, has(0), program) })}>
-      {isLeftOut && !props.isSplit && !findNoPlans(quote) && t('Prices are only for the others.')}{' '}
+      {describeTiming(code, situation)}{' '}
+      {/* Where a household splits up, another note says whom the prices are for. */}
+      {isLeftOut && !situation.split && !findNoPlans(quote) && t('Prices are only for the others.')}{' '}
       {isInHeadline ? (
         t('The program decides who qualifies.')
       ) : (
@@ -81,6 +106,23 @@ export function ProgramNote(props: {
   );
 }
 
+/** If everyone has a program, the headline and a note of its own say this. */
+function describeTiming(code: keyof typeof programNames, { kind, calendar }: Situation): string | undefined {
+  if (kind === 'program' || code === 'medicare') return undefined;
+  const { deadline, isTribal } = calendar;
+  const isOpenAllYear = code === 'medicaid' || code === 'medicaid-or-chip';
+  const hasDeadline = deadline !== undefined && !isTribal;
+  return join(
+    hasDeadline && t('Apply for everyone by {day}.', { day: toDayName(deadline) }),
+    isOpenAllYear &&
+      (hasDeadline
+        ? t(
+            'Medicaid and CHIP are open all year, but if they turn down a later application, it may be too late for a plan.',
+          )
+        : t('Medicaid and CHIP are open all year.')),
+  );
+}
+
 const describeExemptions = (): string =>
   t(
     'Exemptions include a disability or serious illness, pregnancy, tribal membership, and caring for a child under 14 or a disabled person.',
@@ -99,11 +141,10 @@ export const WorkRequirement = () => (
 
 /** For those who said that they are not eligible. */
 export function NoProgramNote({ shopper }: { readonly shopper: Shopper }) {
-  const undo = () =>
-    changePeople(shopper, (each) => each.hasNoProgram && { hasNoProgram: false, getsNoCredit: false });
+  const undo = () => changePeople(shopper, withProgram);
   return (
     <Note>
-      {shopper.people.some(({ hasNoProgram, getsNoCredit }) => hasNoProgram && getsNoCredit)
+      {shopper.people.some(({ wasDenied, getsNoCredit }) => wasDenied && getsNoCredit)
         ? join(
             t('Whoever was denied Medicaid under the work requirement gets no tax credit.'),
             t('Apply again as soon as you meet it, or if you are exempt.'),

@@ -20,8 +20,8 @@ export function Questions({ query, quote }: { readonly query: Query; readonly qu
   const shown = [quote.renewal?.item, quote.picks?.[0]?.item].find((item) => item && item.variant !== '00');
   const picked = (quote.picks ?? []).map(({ item }) => toPublicId(item));
   const renew = (currentPlan: string) => {
-    document.querySelector<HTMLDialogElement>('#current')?.close();
     navigate(toHref({ currentPlan }));
+    document.querySelector<HTMLDialogElement>('#current')?.close();
     focusContent();
   };
   return (

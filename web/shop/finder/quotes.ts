@@ -261,9 +261,6 @@ export function quoteRenewing(count: number, request: QuoteRequest, signal: Abor
   });
 }
 
-export const describeUnknownPlan = (): string =>
-  t('We cannot find your current plan among those sold at this address. Select it again.');
-
 export type OwnRenewal = Renewal & { readonly doingNothing: DoingNothing };
 
 /** Returns what becomes of the `currentPlan` in the address, or undefined if that plan was not sold there. */

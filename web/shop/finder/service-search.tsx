@@ -21,6 +21,7 @@ export function ServiceSearch({
   };
   return (
     <form
+      noValidate
       onSubmit={(event) => {
         event.preventDefault();
         if (found[0] !== undefined) add(found[0].code);
@@ -30,6 +31,7 @@ export function ServiceSearch({
         id="service"
         label={t('Show what a service or a kind of drug costs in each plan')}
         placeholder={t('Therapy, insulin, MRI')}
+        unfinished={t('Choose one from the list, or clear this field.')}
         value={text}
         onInput={setText}
       />

@@ -1,5 +1,6 @@
 import type { Quote } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
+import { hasBrokerMark } from '../../broker-mark.ts';
 import { t } from '../../messages/language.ts';
 import { isFramed, readVisitor } from '../../session.ts';
 import { DownloadButton } from '../../ui/download.tsx';
@@ -10,9 +11,8 @@ import { CopyLink } from './copy-link.tsx';
 /** The ways to keep a quote. */
 export function Share({ query, quote }: { readonly query: Query; readonly quote: Quote }) {
   const visitor = readVisitor();
-  const maySave = maySee('professionals', visitor) && !isFramed;
-  // On a published site, anybody may be a broker. Until they open a client, the workbook is under "Save household".
-  const isBroker = !isFramed && (visitor.isSignedIn || query.has('client'));
+  const isBroker = !isFramed && (visitor.isSignedIn || query.has('client') || hasBrokerMark());
+  const maySave = isBroker && maySee('professionals', visitor);
   return (
     <div class="keep row screen">
       <CopyLink class="chip" />

@@ -18,7 +18,7 @@ const flagTexts = {
   getsNoCredit: 'no tax credit',
   isTribalMember: 'tribal member',
   hasNoProgram: 'no public program',
-} as const satisfies Record<Flag, Text>;
+} as const satisfies Record<Exclude<Flag, 'wasDenied'>, Text>;
 
 export const relationshipTexts = { self: 'Subscriber', spouse: 'Spouse', dependent: 'Dependent' } as const;
 

@@ -105,7 +105,7 @@ function FullPremium({ quote, bill }: Pick<Renewing, 'quote'> & { readonly bill:
       <div>
         <p class="tag">{t('If you do nothing')}</p>
         <p class="about">
-          {t('You had no tax credit in {year}, so you are billed the full premium.', {
+          {t('Without a tax credit in {year}, you are billed the full premium.', {
             year: quote.planYear - 1,
           })}
         </p>
@@ -162,16 +162,17 @@ function Links({ query, of: { quote, items, isAllMedicare } }: Props) {
   const checked = query.getAll('compare');
   const own = [previous, ...(item ? [item] : [])].map(toPublicId);
   const plan = [...new Set([...own, ...(checked.length > 0 ? checked : items.map(toPublicId))])];
-  const metalLevel = toMetal((item ?? previous).metalLevel ?? '').replace(/^./, (first) =>
-    first.toUpperCase(),
-  );
+  // The level goes into links, so it is that of the plan that they named. The successor can depend on private answers.
+  const metal = toMetal(previous.metalLevel ?? '');
+  const keepsLevel = metal !== '' && metal === toMetal(item?.metalLevel ?? metal);
+  const metalLevel = metal.replace(/^./, (first) => first.toUpperCase());
   const showList = () => document.getElementById('count')?.scrollIntoView();
   return (
     <p class="row screen">
       <Link to={{ view: 'compare', plan: plan.slice(0, maxCompared) }} class="button">
         {t('Compare and print')}
       </Link>
-      {!isAllMedicare && quote.total > 0 && metalLevel !== '' && (
+      {!isAllMedicare && quote.total > 0 && keepsLevel && (
         <a href={toHref({ ...noFilters, metalLevel })} onClick={showList}>
           {t('See plans like mine')}
         </a>
