@@ -35,3 +35,11 @@ export function toCanonicalText(plan: Plan): string {
   const properties = Object.entries(plan).sort(([a], [b]) => (a < b ? -1 : 1));
   return writeCanonical(properties, plan.premiums);
 }
+
+export const hashPlan = (plan: Plan): number | bigint => Bun.hash(toCanonicalText(plan));
+
+const openingBrace = 0x7b;
+
+/** Returns `hashPlan` for a line `{"revision":…,"plan":{…}}` of an export, whose plan is already in canonical JSON. */
+export const hashExported = (line: Uint8Array): number | bigint =>
+  Bun.hash(line.subarray(line.indexOf(openingBrace, 1), -1));

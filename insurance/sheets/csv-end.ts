@@ -9,6 +9,10 @@ export class CsvEnd {
   /** The last row, if it has no line end. */
   #open: { readonly row: number; readonly cells: readonly Cell[] } | undefined;
 
+  get isOpen(): boolean {
+    return this.#open !== undefined;
+  }
+
   async *parse(read: () => Chunks, delimiter: string): AsyncGenerator<Cell[][], void, undefined> {
     let lastByte = 0;
     async function* watch(): Chunks {

@@ -27,6 +27,8 @@ export interface Table {
   readonly isPlanFile?: boolean;
   /** Returns a message if the file seems to end within a row. Known when all rows were read. */
   readonly describeCut?: () => string | undefined;
+  /** Whether a CSV file lacks its last line break. Known when all rows were read. */
+  readonly hasOpenEnd?: () => boolean;
   /** Collects the other warnings about the file, while it is opened and read. */
   readonly warnings?: Set<string>;
   /** The first rows, among which the header must be. */
@@ -213,7 +215,12 @@ async function openCsv({ name, read, needsUnicode }: TextFile, delimiter: string
   const end = new CsvEnd();
   const batches = () => nameErrors(end.parse(read, delimiter), name, needsUnicode);
   const table = await toTable(name, undefined, batches);
-  return { ...table, delimiter, describeCut: () => end.describeCut(name, table.beginning) };
+  return {
+    ...table,
+    delimiter,
+    hasOpenEnd: () => end.isOpen,
+    describeCut: () => end.describeCut(name, table.beginning),
+  };
 }
 
 /** Says which file an error is about, since an import has several. */

@@ -19,6 +19,7 @@ const namesByTitle: Readonly<Record<string, readonly string[]>> = {
   'Store and search': [
     'console',
     'import',
+    'sync',
     'export',
     'change-sets',
     'undo',

@@ -127,30 +127,6 @@ test('follower.ts keeps both plans, also when it catches up from the manifest', 
   expect(readCopy()).toEqual(['Theirs 2']);
 });
 
-test('sync.py replaces and deletes each plan in its own organization', async () => {
-  const { objectId, mine, theirs, readNames } = await openTwins();
-  // The program would delete the plans of all other tests, so the gateway hides them.
-  const gateway = newCustomer(async ({ url }, forward) => {
-    if (!url.includes('/v1/exports')) return forward();
-    const lines = (await (await forward()).text()).split(/(?<=\n)/);
-    return new Response(
-      lines.filter((line) => line.includes(objectId) || !('plan' in JSON.parse(line))).join(''),
-    );
-  });
-  const file = join(makeFolder(), 'plans.ndjson');
-  const sync = async (...plans) => {
-    await Bun.write(file, plans.map((plan) => `${JSON.stringify(plan)}\n`).join(''));
-    return runPython(['examples/sync/sync.py', '--overwrite', file], {
-      env: toOperatorEnv(gateway, mine.org),
-    });
-  };
-  expect(await sync(mine.toPlan({ planName: 'Mine 2' }), theirs.toPlan())).toMatchObject({ code: 0 });
-  expect((await sync(mine.toPlan({ _org: undefined }))).errors).toContain('has no _org');
-  expect(await readNames()).toEqual(['Mine 2', 'Theirs']);
-  expect(await sync(mine.toPlan())).toMatchObject({ code: 0 });
-  expect(await readNames()).toEqual(['Mine', undefined]);
-});
-
 test("the portal shows the plans of its token's organization", async () => {
   const { objectId, mine, theirs } = await openTwins();
   const env = { ...toOperatorEnv(newCustomer(), mine.org), PORT: '0' };

@@ -150,3 +150,16 @@ test.concurrent("the examples leave another organization's plan with an example'
   await markExamples(target);
   expect(await theirs.client.plans.get(objectId)).toMatchObject({ revision });
 });
+
+test('a sync changes and deletes only the plan of the organization that --org names', async () => {
+  const { mine, theirs, operator, readNames } = await openTwins();
+  const options = ['--source', 'catalog', '--org', theirs.org, '--overwrite', '--max-delete', '1'];
+  const sync = async (plan) =>
+    (await dev(operator, 'sync', await writeFile('ndjson', [plan]), ...options)).code;
+  expect(await sync(theirs.toPlan({ planName: 'Theirs 2' }))).toBe(0);
+  expect(await sync(mine.toPlan())).toBe(1);
+  expect(await readNames()).toEqual(['Mine', 'Theirs 2']);
+  const other = { objectId: unique(), planType: 'PPO', planCostShares: { deductible: 0, copay: 0 } };
+  expect(await sync(other)).toBe(0);
+  expect(await readNames()).toEqual(['Mine', undefined]);
+});

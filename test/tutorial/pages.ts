@@ -6,9 +6,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import { listExceptions } from '../contract/exceptions.ts';
 import { releases } from '../upgrade/releases.ts';
 
-export const storeGuides = ['eight-queries', 'model', 'import', 'search', 'edit', 'reads', 'changes'].map(
-  (name) => `docs/store/${name}.md`,
-);
+export const storeGuides = [
+  'eight-queries',
+  'model',
+  'import',
+  'search',
+  'edit',
+  'reads',
+  'changes',
+  'sync',
+].map((name) => `docs/store/${name}.md`);
 
 /** The pages that tests follow. An exception for any other page would have no effect. */
 export const followedPages = [

@@ -61,12 +61,12 @@ async function measureRefusal(place: Place, folder: string): Promise<string> {
 
 async function writeSheet(folder: string, length: number, year: number): Promise<string> {
   const path = join(folder, `${year}.csv`);
-  const rows = Array.from({ length }, (_, at) => Object.values(toRow(at, year)));
-  await Bun.write(path, [Object.keys(toRow(0, year)), ...rows].map(toCsv).join(''));
+  const rows = Array.from({ length }, (_, at) => Object.values(toCompanyRow(at, year)));
+  await Bun.write(path, [Object.keys(toCompanyRow(0, year)), ...rows].map(toCsv).join(''));
   return path;
 }
 
-const toRow = (at: number, year: number): Record<string, string> => ({
+export const toCompanyRow = (at: number, year: number): Record<string, string> => ({
   'Plan Code': `P${at}`,
   'Plan Name': `Choice ${at}`,
   Employer: `Employer ${Math.floor(at / 4)}`,

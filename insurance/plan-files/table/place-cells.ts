@@ -63,7 +63,8 @@ export function* checkCounties(tableRow: TableRow, seen: Set<string>): Generator
     const remark = current.includes(code)
       ? explainUnknownCounty(code)
       : `county ${code} is now ${current.join(' and ')}`;
-    if (remark !== undefined)
-      yield { kind: 'note', text: `${nameTable(place)} row ${place.row}: ${remark}.` };
+    if (remark === undefined) continue;
+    const text = `${nameTable(place)} row ${place.row}: ${remark}.`;
+    yield { kind: 'note', text, ...(current.includes(code) && { isWarning: true }) };
   }
 }

@@ -1,0 +1,100 @@
+/** Opens the files of a sync. Nobody is there to answer, so whatever an import would ask about stops it. */
+
+import type { CatalogReview, ColumnChoices } from '../../insurance/plan-files/catalog/review-types.ts';
+import { defaultHeader } from '../../insurance/plan-files/catalog/review-types.ts';
+import { type FindFault, openJson } from '../../insurance/plan-files/json/open-json.ts';
+import { findZippedJson } from '../../insurance/plan-files/json/zipped-json.ts';
+import { openFiles, type PlanFiles } from '../../insurance/plan-files/layouts.ts';
+import { cmsReason } from '../../insurance/plan-files/revisions.ts';
+import { openPlanTables } from '../../insurance/sheets/table.ts';
+import type { NamedFile } from '../../src/client/files/decode.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { toShellWord } from '../../src/lib/shell-word.ts';
+import { program } from '../../src/lib/terminal/program.ts';
+import type { PlanInput } from '../../src/plan/types.ts';
+import { checkPlanInput } from '../../src/routes/generated/validators.js';
+import { readPlanLine } from '../import/read-plan-line.ts';
+import { toPaths } from '../import/reading.ts';
+import type { Snapshot } from './snapshot.ts';
+
+export interface Opening {
+  readonly org: string;
+  readonly choices: ColumnChoices;
+  /** The value of `--corrections`. */
+  readonly corrections: string | undefined;
+}
+
+/** @throws {ExplainedError} if the files cannot be synced at all */
+export async function openSyncedFiles(
+  operands: readonly string[],
+  snapshot: Snapshot,
+  opening: Opening,
+): Promise<PlanFiles> {
+  const { org, choices } = opening;
+  const chosen = toPaths(operands).map((path) => Bun.file(path));
+  const files = (await areJson(chosen))
+    ? undefined
+    : await openFiles(chosen, { ...choices, findOrg: async () => org });
+  if (files?.reason === cmsReason)
+    throw new ExplainedError(
+      'A sync takes no CMS files. Import them with --replace, which also withdraws plans.',
+    );
+  if (files?.columns === undefined && choices.given?.length)
+    throw new ExplainedError('--default is only for tables with one row per plan. Leave it out.');
+  if (files === undefined) return openJsonFiles(chosen, snapshot, org);
+  const unconfirmed = files.columns?.find(({ isConfirmed }) => !isConfirmed);
+  if (unconfirmed !== undefined) throw new ExplainedError(explainReview(unconfirmed, operands, opening));
+  return {
+    ...files,
+    async *read(options) {
+      yield* files.read(options);
+      for (const { file, hasOpenEnd } of files.tables ?? [])
+        if (hasOpenEnd?.()) yield { kind: 'gap', text: `${file} ${lacksLineBreak}` };
+    },
+  };
+}
+
+const lacksLineBreak =
+  'does not end with a line break, so its last cell may be cut off. Get the file again, or have the export end its last line.';
+
+async function areJson(files: readonly NamedFile[]): Promise<boolean> {
+  for (const file of files) if (!(await findZippedJson(file)) && (await openPlanTables(file))) return false;
+  return true;
+}
+
+function openJsonFiles(chosen: readonly NamedFile[], snapshot: Snapshot, org: string): PlanFiles {
+  const findSupplies = async ({ objectId }: PlanInput) => ({ stored: snapshot.read(objectId), org });
+  // The dry runs find the mistakes that the schema allows. The slower check only words the message as the API would.
+  const findFault: FindFault = async (value) => {
+    if (checkPlanInput(value).length === 0) return undefined;
+    const supplier = { readStored: async () => undefined, findOrg: async () => org };
+    const { problem = 'It is not a plan.' } = await readPlanLine(
+      Buffer.from(JSON.stringify(value)),
+      supplier,
+    );
+    return problem;
+  };
+  return {
+    reason: undefined,
+    async *read(options) {
+      for (const file of chosen) yield* openJson(file, findFault, findSupplies).read(options);
+    },
+  };
+}
+
+function explainReview(
+  { file, questions }: CatalogReview,
+  operands: readonly string[],
+  opening: Opening,
+): string {
+  const { corrections = 'columns.json', choices } = opening;
+  const open = questions.filter(({ isOptional }) => !isOptional);
+  const year = open.find(({ defaultFor }) => defaultFor === 'planYear');
+  if (year !== undefined) return `${file}: ${year.text} Add --default planYear=YEAR.`;
+  const defaults = (choices.given ?? [])
+    .filter(({ header }) => header === defaultHeader)
+    .flatMap(({ value, meaning }) => ['--default', `${value}=${meaning}`]);
+  const words = [...operands, '--dry-run', '--corrections', corrections, ...defaults].map(toShellWord);
+  const review = `Run ${program} import ${words.join(' ')}, and follow its advice.`;
+  return [`The columns of ${file} need a review.`, ...open.map(({ text }) => text), review].join(' ');
+}

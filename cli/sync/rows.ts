@@ -1,0 +1,75 @@
+/** Prepares the plans of a file for the decisions of an import, and collects what only a sync needs of them. */
+import type { Item } from '../../insurance/plan-files/layout.ts';
+import type { PlanFiles } from '../../insurance/plan-files/layouts.ts';
+import { mergeStated, type StatedPlan } from '../../insurance/plan-files/stated-plan.ts';
+import { type Label, labelField, withoutLabel } from '../../insurance/plan-files/sync-label.ts';
+import { describe } from '../../insurance/sheets/unreadable.ts';
+import { makeLabel } from './label.ts';
+import { type Outline, type Snapshot, toOutline } from './snapshot.ts';
+
+interface Row extends Outline {
+  /** Absent if the sync stops at this row. */
+  readonly label?: Label;
+}
+
+export class Rows {
+  /** All plans that the file has, even those that it cannot store. */
+  readonly byId = new Map<string, Row>();
+  readonly #snapshot: Snapshot;
+  readonly #source: string;
+  readonly #org: string;
+
+  constructor(snapshot: Snapshot, source: string, org: string) {
+    this.#snapshot = snapshot;
+    this.#source = source;
+    this.#org = org;
+  }
+
+  /** Returns the same files, with a gap in place of each plan that a sync must not write. */
+  watch(files: PlanFiles): PlanFiles {
+    const prepare = (stated: StatedPlan) => this.#prepare(stated);
+    return {
+      ...files,
+      async *read(options) {
+        for await (const item of files.read(options))
+          yield* item.kind === 'plan' ? prepare(item.plan) : [item];
+      },
+    };
+  }
+
+  #prepare(given: StatedPlan): Item[] {
+    const { objectId } = given;
+    const stop = (...texts: string[]) => texts.map((text): Item => ({ kind: 'gap', text }));
+    if (this.byId.has(objectId)) return stop(`${objectId} is in several files. Remove it from all but one.`);
+    const stated = toRow(given);
+    const { plan: filed, cells } = mergeStated(stated, undefined, { isConfirmed: true });
+    this.byId.set(objectId, filed === undefined ? { objectId } : toOutline(filed));
+    const isForeign = filed !== undefined && filed._org !== this.#org;
+    const owner = isForeign ? `the organization ${filed._org}` : this.#snapshot.owners.get(objectId);
+    if (owner !== undefined) return stop(`${objectId} belongs to ${owner}. Remove it from the file.`);
+    // Somebody may delete the plan, so even a row for a stored plan must be able to create it.
+    if (filed === undefined && cells.length > 0) return stop(...cells.map(describe));
+    if (filed === undefined) return stop(`${objectId} has rates, but the plan table lacks that plan.`);
+    if (filed.custom?.[labelField] !== undefined)
+      return stop(
+        `The file has a custom field ${labelField}, which a sync needs for itself. Give it another name.`,
+      );
+    const label = makeLabel(this.#source, filed);
+    this.byId.set(objectId, { ...toOutline(filed), label });
+    const isRecorded = `${this.#snapshot.entries.get(objectId)?.label}` !== `${label}`;
+    return [{ kind: 'plan', plan: { ...stated, isRecorded } }];
+  }
+}
+
+/**
+ * Leaves out what a sync does not use. Its base is never an exported revision. It needs no warning about a renamed
+ * column either, because it stops at any change of the columns.
+ */
+function toRow({ revision: _revision, listLackingColumns: _list, ...stated }: StatedPlan): StatedPlan {
+  const { whole, values } = stated;
+  if (whole !== undefined) return { ...stated, whole: withoutLabel(whole) };
+  if (values === undefined) return stated;
+  // Both the label and the decision need the plan that the row alone gives, which takes most of a sync's time.
+  const alone = values(undefined);
+  return { ...stated, values: (stored, rules) => (stored === undefined ? alone : values(stored, rules)) };
+}

@@ -1,0 +1,70 @@
+/** The writes of a sync, which wait in memory until the whole file has been checked. */
+import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
+import type { Decision } from '../../insurance/plan-files/decision.ts';
+import { toPlanId } from '../../insurance/plan-files/whole-plan.ts';
+import { Batcher, type Unit } from '../../src/client/writes/batcher.ts';
+import type { Send } from '../../src/client/writes/send.ts';
+import { type Fault, type Item, type Terms, toWrite } from '../../src/client/writes/transact.ts';
+import { pack, unpack } from './packed.ts';
+
+interface PackedWrite {
+  readonly objectId: string;
+  /** The length of its JSON. */
+  readonly length: number;
+  readonly bytes: Uint8Array;
+}
+
+export class Writes {
+  /** By `toPlanId`, because a plan's variants belong in one transaction. They are sent in this order. */
+  readonly #plans = new Map<string, PackedWrite[]>();
+
+  get isEmpty(): boolean {
+    return this.#plans.size === 0;
+  }
+
+  add(decision: Decision): void {
+    const text = JSON.stringify(toWrite(decision));
+    const write = { objectId: decision.objectId, length: text.length, bytes: pack(text) };
+    getOrAdd(this.#plans, toPlanId(decision), () => []).push(write);
+  }
+
+  /** Sends all writes as dry runs, and returns why the API would refuse any of them. */
+  async tryOut(send: Send): Promise<string[]> {
+    const answers = await Array.fromAsync(
+      this.#send(send, { isDryRun: true, headers: {} }),
+      ({ faults }) => faults,
+    );
+    return answers.flat().map(describeFault);
+  }
+
+  /** Commits the writes until the API refuses one, and returns why it has. */
+  async commit(send: Send, headers: Terms['headers'], onItem: (item: Item) => void): Promise<string[]> {
+    for await (const { items, faults } of this.#send(send, { headers })) {
+      if (faults.length > 0) return faults.map(describeFault);
+      items.forEach(onItem);
+    }
+    return [];
+  }
+
+  /** Yields the result of each transaction. */
+  async *#send(send: Send, terms: Omit<Terms, 'updatesBenchmark'>) {
+    const batcher = new Batcher();
+    const open = new Set([...this.#plans.values()].map(toUnit));
+    while (open.size > 0) {
+      const { ended, items } = await batcher.commit(send, batcher.take(open), {
+        ...terms,
+        updatesBenchmark: true,
+      });
+      for (const unit of ended.keys()) open.delete(unit);
+      yield { items, faults: [...ended.values()].flat() };
+    }
+  }
+}
+
+const toUnit = (variants: readonly PackedWrite[]): Unit => ({
+  objectIds: variants.map(({ objectId }) => objectId),
+  length: variants.reduce((sum, { length }) => sum + length, 0),
+  read: async () => variants.map(({ bytes }) => JSON.parse(unpack(bytes))),
+});
+
+const describeFault = ({ objectId, detail }: Fault): string => `${objectId}: ${detail}`;

@@ -1,0 +1,36 @@
+/**
+ * A *source* is the plans that `planbase sync` keeps equal to one file. Each has a label in the private custom field
+ * `syncedFrom`: the source's name, a digest of the plan's ID, and a digest of its row. The first digest keeps a copy
+ * out of the source, even one that was made by replacing the ID everywhere. The second shows that a row has changed,
+ * even if an edit has already given the plan the new value. Labels are stored, so their form must not change.
+ */
+import type { Plan } from '../../src/plan/types.ts';
+
+export const labelField = 'syncedFrom';
+
+export type Label = [source: string, idDigest: string, rowDigest: string];
+
+/** Returns undefined if the value is not a label, such as that of a company's own field with the same name. */
+export function asLabel(value: unknown): Label | undefined {
+  const isDigest = (item: unknown) => typeof item === 'string' && /^[\da-f]{8}$/.test(item);
+  if (!Array.isArray(value) || value.length !== 3 || typeof value[0] !== 'string') return undefined;
+  // The checks have shown that it has three texts.
+  return value.slice(1).every(isDigest) ? (value as Label) : undefined;
+}
+
+export const readLabel = ({ custom }: Pick<Plan, 'custom'>): Label | undefined =>
+  asLabel(custom?.[labelField]);
+
+export const withLabel = (plan: Plan, label: Label): Plan => ({
+  ...plan,
+  custom: { ...plan.custom, [labelField]: label },
+});
+
+/** Also leaves out an empty `custom`, which cannot be told from one that had only the label. */
+export function withoutLabel(plan: Plan): Plan {
+  if (plan.custom === undefined) return plan;
+  const { custom: all, ...rest } = plan;
+  const { [labelField]: _, ...others } = all;
+  const custom = readLabel(plan) === undefined ? all : others;
+  return Object.keys(custom).length === 0 ? rest : { ...rest, custom };
+}
