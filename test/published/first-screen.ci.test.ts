@@ -70,9 +70,11 @@ test('after a household changes, the list follows the first screen, and screen r
   const [listBefore, picksBefore] = [await rows.allTextContents(), await page.textContent('.picks')];
   await page.evaluate(`document.querySelector('button.who').click()`);
   await page.evaluate(`{
-    document.querySelector('dialog form.household [name=income]').value = '30000';
-    document.querySelector('dialog form.household').requestSubmit();
+    const income = document.querySelector('dialog form.household #income');
+    income.value = '30000';
+    income.dispatchEvent(new Event('input', { bubbles: true }));
   }`);
+  await page.evaluate(`document.querySelector('dialog form.household').requestSubmit()`);
   await drawFrame();
   expect(await page.textContent('.picks')).not.toBe(picksBefore);
   expect(await rows.allTextContents()).toEqual(listBefore);
