@@ -111,10 +111,16 @@ test.each([
   });
 });
 
-test('a struck-out cell in an ignored column holds up nothing, and a note says that striking removes nothing', async () => {
-  expect(await run(new MemoryStore(), toWorkbook('ID,Ded,Memo\nA,5,~old'))).toMatchObject({
-    kinds: ['new'],
-    said: expect.stringContaining('Striking out removes nothing'),
+test('a struck-out cell in an ignored column holds up nothing', async () => {
+  expect((await run(new MemoryStore(), toWorkbook('ID,Ded,Memo\nA,5,~old'))).kinds).toEqual(['new']);
+});
+
+test('a struck-out row of a stored plan gets a warning that the plan stays', async () => {
+  const store = new MemoryStore();
+  await run(store, toWorkbook('ID,Ded,PCP\nA,5,$5'));
+  expect(await run(store, toWorkbook('ID,Ded,PCP\n~A,~5,~$5'))).toMatchObject({
+    kinds: ['unchanged'],
+    said: expect.stringContaining('row 2. Striking out a row deletes no stored plan.'),
   });
 });
 

@@ -86,10 +86,6 @@ export async function* readBatches(table: Table, frame: Frame): AsyncGenerator<T
         continue;
       }
       const doubts = quote === undefined ? doubtFormat(written, locate) : [quote];
-      if (doubts?.[0]?.cause === 'struck')
-        table.warnings?.add(
-          `${nameTable(table)} has struck-out cells. Striking out removes nothing from stored plans.`,
-        );
       rows.push({ cells, columns, notation, place, doubts });
     }
     yield rows;

@@ -21,8 +21,7 @@ export function setFormat(cells: readonly Cell[], format: RowFormat): void {
 export function doubtFormat(cells: readonly Cell[], locate: (at: number) => number): RowDoubt[] | undefined {
   const format = formats.get(cells);
   if (format === undefined) return undefined;
-  if (format.isHidden)
-    return [{ cause: 'hidden', problem: 'is in a hidden row, which should be deleted or unhidden' }];
+  if (format.isHidden) return [{ cause: 'hidden', problem: 'is in a hidden row, so it may no longer apply' }];
   const struck = new Set(format.struck);
   if (cells.every((cell, at) => struck.has(at) || textOf(cell) === ''))
     return [{ cause: 'struck', problem: 'is in a row that is struck out, so it may no longer apply' }];

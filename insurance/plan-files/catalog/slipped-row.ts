@@ -40,67 +40,76 @@ const roundingError = 1e-9;
 /** Negative is to the left. */
 const distances = [-1, 1, -2, 2, -3, 3];
 
-/** A value of the plan, with the position of its first cell. */
-interface Field {
-  readonly name: string;
+/** How a cell would change the stored plan. A cell that fills several values, such as a pair, still counts once. */
+interface Comparison {
+  /** The position of the cell's column. */
   readonly at: number;
-  readonly column: Column;
-  /** Whether the stored plan has a value for it. */
-  readonly isStored: boolean;
-  /** Its share of its cell. A cell that fills three values, such as `Lab, X-ray, CT`, counts only once. */
-  readonly weight: number;
-}
-
-/** A field, as a row's cells would change it. */
-interface Compared extends Field {
-  readonly change: CellChange;
   readonly surprise: number;
+  /** How surprising it would be to lose the stored values of the column. */
+  readonly loss: number;
+  /** The standard header of a value that the cell changes, or for which it is unreadable. */
+  readonly differing: string | undefined;
+  readonly hasNewValue: boolean;
+  readonly hasStoredValue: boolean;
+  /** Whether the cell is unchanged, or only has another price or number. */
+  readonly isRepriced: boolean;
 }
 
 export function findSlip(sheet: CorrectedSheet, row: SheetRow, stored: Plan): Slip | undefined {
-  const fields = listFields(sheet, stored);
+  const columns = groupColumns(sheet);
   const compare = (cells: SheetRow['cells']) =>
-    fields.map((field): Compared => {
-      const found = compareCell(
-        sheet.cell({ ...row, cells }, field.name),
-        field.column,
-        stored,
-        sheet.notation,
-      );
-      // Like a blank, `Covered` leaves a stored price as it is.
-      const saysLess = found.kind === 'value' && field.column.saysLess?.(stored, found.value);
-      const change: CellChange = saysLess ? { kind: 'blank' } : found;
-      return { ...field, change, surprise: measure(change, field.column, stored) * field.weight };
-    });
+    columns.map(([at, own]) => ({ at, ...compareColumn(sheet, { ...row, cells }, own, stored) }));
   const inPlace = compare(row.cells);
-  if (inPlace.every(isRepriced)) return undefined;
+  // A row in which only prices change never counts as slipped.
+  if (inPlace.every(({ isRepriced }) => isRepriced) || addUp(inPlace, 'surprise') < surprise.cleared)
+    return undefined;
   const width = (sheet.sheet.columns.at(-1)?.at ?? 0) + 1;
   const slips = distances.flatMap((distance) => {
     // Deleting cells leaves as many blanks at the end of the row.
     if (distance < 0 && row.cells.slice(width + distance).some(textOf)) return [];
     const movedBack = distance < 0 ? [...Array(-distance).fill(''), ...row.cells] : row.cells.slice(distance);
-    return listSlips({ row, width, distance }, inPlace, compare(movedBack));
+    return [...listSlips({ row, width, distance }, inPlace, compare(movedBack))];
   });
   return slips.sort((a, b) => b.gain - a.gain)[0];
 }
 
-/** Lists the fields that a slip can move, from left to right. One that moves the key makes the row another plan's. */
-function listFields(sheet: CorrectedSheet, stored: Plan): Field[] {
+type Named = readonly (readonly [name: string, column: Column])[];
+
+/** Groups the values by their first cell, from left to right. A slip that moves the key makes the row another plan's. */
+function groupColumns(sheet: CorrectedSheet): [at: number, Named][] {
   const findPosition = (name: string) => Math.min(...sheet.listSources(name).map(({ column }) => column.at));
   const keyAt = Math.min(findPosition('plan'), findPosition('objectId'));
-  const byCell = groupBy([...sheet.columns], ([name]) => findPosition(name));
-  return [...byCell]
-    .filter(([at]) => at > keyAt)
-    .sort(([a], [b]) => a - b)
-    .flatMap(([at, own]) =>
-      own.map(([name, column]) => ({
-        name,
-        column,
-        at,
-        isStored: column.show(stored) !== undefined,
-        weight: 1 / own.length,
-      })),
-    );
+  const groups = groupBy([...sheet.columns], ([name]) => findPosition(name));
+  return [...groups].filter(([at]) => at > keyAt).sort(([a], [b]) => a - b);
+}
+
+function compareColumn(
+  sheet: CorrectedSheet,
+  row: SheetRow,
+  own: Named,
+  stored: Plan,
+): Omit<Comparison, 'at'> {
+  const values = own.map(([name, column]) => {
+    const found = compareCell(sheet.cell(row, name), column, stored, sheet.notation);
+    // Like a blank, `Covered` leaves a stored price as it is.
+    const change: CellChange =
+      found.kind === 'value' && column.saysLess?.(stored, found.value) ? { kind: 'blank' } : found;
+    const isStored = column.show(stored) !== undefined;
+    const isNumber = column.kind !== 'text' && column.kind !== 'date';
+    const loss = isStored ? surprise.cleared : 0;
+    return { name, kind: change.kind, isStored, isNumber, loss, surprise: measure(change, column, stored) };
+  });
+  return {
+    surprise: addUp(values, 'surprise') / values.length,
+    loss: addUp(values, 'loss') / values.length,
+    differing: values.find(({ kind }) => kind === 'value' || kind === 'unreadable')?.name,
+    hasNewValue: values.some(({ kind }) => kind === 'value'),
+    hasStoredValue: values.some(({ kind, isStored }) => kind === 'same' && isStored),
+    isRepriced: values.every(
+      ({ kind, isStored, isNumber }) =>
+        kind === 'same' || (isStored ? kind === 'value' && isNumber : kind === 'unreadable'),
+    ),
+  };
 }
 
 interface Move {
@@ -110,53 +119,43 @@ interface Move {
   readonly distance: number;
 }
 
-/** Tries each field as the first that has moved. Returns those slips that explain the row, each with how much better. */
-function listSlips(
+/** Tries each cell as the first that has moved. Yields the slips that explain the row, each with how much better. */
+function* listSlips(
   { row, width, distance }: Move,
-  inPlace: readonly Compared[],
-  movedBack: readonly Compared[],
-): (Slip & { readonly gain: number })[] {
-  const slips = [];
-  for (const [start, { at }] of inPlace.entries()) {
-    if (at === inPlace[start - 1]?.at) continue;
-    const moved = inPlace.slice(start);
-    const wrong = moved.find(({ change }) => change.kind === 'value' || change.kind === 'unreadable');
-    if (wrong === undefined) break;
-    // A slip loses the cells that were deleted, or those that it pushes beyond the last column.
-    const isLost = (field: Field) => (distance < 0 ? field.at < at - distance : field.at + distance >= width);
-    const losses = moved
-      .filter((field) => isLost(field) && field.isStored)
-      .reduce((sum, { weight }) => sum + weight * surprise.cleared, 0);
-    const inserted = distance > 0 ? row.cells.slice(at, at + distance).filter(textOf).length : 0;
-    const ofSlip =
-      inserted > 0
-        ? surprise.cleared + inserted * surprise.filled + losses
-        : Math.max(surprise.cleared, losses);
-    const restored = movedBack.slice(start).filter((field) => !isLost(field));
+  inPlace: readonly Comparison[],
+  movedBack: readonly Comparison[],
+): Generator<Slip & { readonly gain: number }> {
+  const pushedOut = movedBack.filter(({ at }) => at + distance >= width);
+  const lastNew = inPlace.findLast(({ hasNewValue }) => hasNewValue)?.at ?? -1;
+  const lastFitting = movedBack.findLast((cell) => cell.hasNewValue || cell.hasStoredValue)?.at ?? -1;
+  let gainOfCells = 0;
+  let wrong: string | undefined;
+  for (const [index, { at, differing, surprise: ofCell }] of [...inPlace.entries()].reverse()) {
+    gainOfCells += ofCell - (movedBack[index]?.surprise ?? 0);
+    wrong = differing ?? wrong;
     // Cells that are unreadable in both places show nothing, and store nothing.
-    if (!moved.some(hasNewValue) && !restored.some((field) => hasNewValue(field) || hasStoredValue(field)))
-      continue;
-    const gain = addUp(moved) - addUp(restored) - ofSlip;
-    if (gain > -roundingError) slips.push({ name: wrong.name, problem: describe(distance), gain });
+    const hasEvidence = lastNew >= at || lastFitting >= at - Math.min(distance, 0);
+    if (wrong === undefined || !hasEvidence) continue;
+    // A slip loses the cells that were deleted, or those that it pushes beyond the last column.
+    const lost =
+      distance < 0
+        ? movedBack.slice(index, index - distance).filter((cell) => cell.at < at - distance)
+        : pushedOut.filter((cell) => cell.at >= at);
+    const inserted = distance > 0 ? row.cells.slice(at, at + distance).filter(textOf).length : 0;
+    const loss = addUp(lost, 'loss');
+    const ofSlip =
+      inserted > 0 ? surprise.cleared + inserted * surprise.filled + loss : Math.max(surprise.cleared, loss);
+    const gain = gainOfCells + addUp(lost, 'surprise') - ofSlip;
+    if (gain > -roundingError) yield { name: wrong, problem: describe(distance), gain };
   }
-  return slips;
 }
 
-const hasNewValue = ({ change }: Compared): boolean => change.kind === 'value';
-
-const hasStoredValue = ({ change, isStored }: Compared): boolean => isStored && change.kind === 'same';
-
-const addUp = (fields: readonly Compared[]): number => fields.reduce((sum, field) => sum + field.surprise, 0);
+const addUp = <Name extends string>(items: readonly Record<Name, number>[], name: Name): number =>
+  items.reduce((sum, item) => sum + item[name], 0);
 
 function describe(distance: number): string {
   const columns = ['one column', 'two columns', 'three columns'][Math.abs(distance) - 1];
   return `is in a row that seems to have slipped ${columns} to the ${distance < 0 ? 'left' : 'right'}`;
-}
-
-/** Whether a cell is unchanged, or only has another price or number. A row of such cells never counts as slipped. */
-function isRepriced({ change: { kind }, column, isStored }: Compared): boolean {
-  if (kind === 'value') return isStored && column.kind !== 'text' && column.kind !== 'date';
-  return kind === 'same' || (kind === 'unreadable' && !isStored);
 }
 
 function measure(change: CellChange, column: Column, stored: Plan): number {

@@ -2,18 +2,20 @@
 
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { nameTable, textOf, type UnreadableCell } from '../../sheets/row.ts';
-import type { Item } from '../layout.ts';
+import type { Finding, Item } from '../layout.ts';
 import type { StatedPlan } from '../stated-plan.ts';
 import { toComparable } from './cells.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
 import { type CatalogRow, createPlan, editPlan } from './edit-plan.ts';
 import { findKeyColumn, identifyRow } from './identify-row.ts';
 import { listLackingColumns } from './lacking-columns.ts';
+import { listExamples } from './proposals/phrasing.ts';
 
 export function* stateRows(sheets: readonly CorrectedSheet[], org: string): Generator<Item> {
   const rows: CatalogRow[] = [];
   for (const sheet of sheets) {
     for (const text of listNotes(sheet)) yield { kind: 'note', text };
+    yield* warnOfStruckRows(sheet);
     const { table } = sheet.sheet;
     if (sheet.sheet.rows.length === 0) {
       // A workbook may have an empty sheet beside others, but an empty file is a failed export.
@@ -36,6 +38,17 @@ function* listNotes({ sheet, defaults }: CorrectedSheet): Generator<string> {
   yield* sheet.notes;
   const given = [...defaults].filter(([, text]) => text !== '').map(([name, text]) => `${name} ${text}`);
   if (given.length > 0) yield `${nameTable(sheet.table)} is read with these defaults: ${given.join(', ')}.`;
+}
+
+/** A struck-out row raises no doubt if its plan is stored as it is. But its author may expect the plan to go. */
+function* warnOfStruckRows({ sheet }: CorrectedSheet): Generator<Finding> {
+  const struck = sheet.rows.filter(({ doubts }) =>
+    doubts?.some(({ cause, at }) => cause === 'struck' && at === undefined),
+  );
+  if (struck.length === 0) return;
+  const rows = listExamples(struck.map(({ place }) => `row ${place.row}`));
+  const text = `${nameTable(sheet.table)} has struck-out rows: ${rows}. Striking out a row deletes no stored plan.`;
+  yield { kind: 'note', text, isWarning: true };
 }
 
 function statePlan(first: CatalogRow, others: readonly CatalogRow[], org: string): StatedPlan {

@@ -215,8 +215,7 @@ for (const each of cases) {
         const { value, says } = each[reader] ?? each;
         const { plans, said } = await importCells(reader, kind[reader], [cell, ...beside]);
         const plan = plans.find(({ objectId }) => objectId.includes(':P0:'));
-        const messages = said.filter((text) => !text.includes('Striking out removes nothing'));
-        expect({ value: plan && toComparable(kind.field.read(plan)), said: messages }).toEqual({
+        expect({ value: plan && toComparable(kind.field.read(plan)), said }).toEqual({
           value,
           said: says === undefined ? [] : [expect.stringContaining(says)],
         });
