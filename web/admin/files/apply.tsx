@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { nameImport } from '../../../src/client/change-sets/names.ts';
 import { count } from '../../../src/lib/count.ts';
-import { mayHave } from '../../session.ts';
+import { readMe } from '../../session.ts';
 import type { Checked } from '../../ui/worker/check.ts';
 import { check, type FilesState, isSaving, save, stop, undo } from './session.ts';
 import { isIllegal } from './status.ts';
@@ -53,7 +53,8 @@ export function Apply({ checked, state }: Props) {
 function Start({ checked, state: { files, doing } }: Props) {
   const { writes, reason: fixed } = checked;
   const usual = nameImport(files.map(({ name }) => name));
-  if (!mayHave('plans:write'))
+  // A user whose sign-in has expired is asked to sign in on Apply.
+  if (readMe().scopes?.includes('plans:write') === false)
     return <span>You can check a file, but not apply it, because you may only read plans.</span>;
   const action = writes === 0 ? 'Apply' : `Apply to ${count(writes, 'plan')}`;
   return (
