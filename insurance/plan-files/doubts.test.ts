@@ -198,6 +198,13 @@ test.each([
   });
 });
 
+test('a stray quotation mark in the header refuses the file', async () => {
+  const file = `${tableHeader.replace(',copay,notes', ',"copay,"notes')}\nA,2027,PPO,2027-01-01,5,X-ray,yes,$5,\n`;
+  const sheet = 'ID,Ded,"Notes,"Region\nA,5,call,West\n';
+  for (const text of [file, sheet])
+    await expect(run(new MemoryStore(), text)).rejects.toThrow('row 1 seems to have a stray');
+});
+
 const toRates = (first, second) => ({
   'plans.csv': toTable(5, ''),
   rates: toWorkbook(`plan,planYear,ratingArea,counties,validFrom,age 0\nA,2027,1,48201,${first}\n${second}`),
