@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { withLabel, withoutLabel } from '../../insurance/plan-files/sync-label.ts';
+import { withLabel, withoutLabel } from '../../src/plan/sync-label.ts';
 import { findSource, makeLabel } from './label.ts';
 
 const plan = { objectId: 'a:P:2027', planType: 'PPO', creationDate: '2027-01-05' };

@@ -1,6 +1,6 @@
 /** Makes and checks the labels that `sync-label.ts` describes. */
 import { crc32 } from 'node:zlib';
-import { type Label, readLabel } from '../../insurance/plan-files/sync-label.ts';
+import { type Label, readLabel } from '../../src/plan/sync-label.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { toCanonicalText } from '../import/plan-text.ts';
 

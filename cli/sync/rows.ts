@@ -2,8 +2,8 @@
 import type { Item } from '../../insurance/plan-files/layout.ts';
 import type { PlanFiles } from '../../insurance/plan-files/layouts.ts';
 import { mergeStated, type StatedPlan } from '../../insurance/plan-files/stated-plan.ts';
-import { type Label, labelField, withoutLabel } from '../../insurance/plan-files/sync-label.ts';
 import { describe } from '../../insurance/sheets/unreadable.ts';
+import { type Label, labelField, withoutLabel } from '../../src/plan/sync-label.ts';
 import { makeLabel } from './label.ts';
 import { type Outline, type Snapshot, toOutline } from './snapshot.ts';
 

@@ -8,7 +8,7 @@
 import type { FoundPlan, StoredPlans } from '../../insurance/plan-files/decision.ts';
 import { isFromCms } from '../../insurance/plan-files/imported-plan.ts';
 import { type NewestPlan, type ReadApi, Revisions } from '../../insurance/plan-files/revisions.ts';
-import { type Label, readLabel, withLabel, withoutLabel } from '../../insurance/plan-files/sync-label.ts';
+import { type Label, readLabel, withLabel, withoutLabel } from '../../src/plan/sync-label.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Api } from '../import/api.ts';
 import { ExportedPlans, toReadApi } from '../import/exported-plans.ts';

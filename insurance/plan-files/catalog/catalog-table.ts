@@ -1,5 +1,6 @@
 import { count } from '../../../src/lib/count.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { withoutLabel } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { toCsv } from '../../sheets/csv.ts';
 import type { SheetCell } from '../../sheets/sheet.ts';
@@ -42,7 +43,7 @@ export class CatalogTable {
       return `it belongs to ${plan._org}, and the table has a plan of ${org} with this ID. Export each organization to a separate file`;
     this.#orgs.set(plan.objectId, org);
     this.#rows++;
-    for (const [name, value] of Object.entries(plan.custom ?? {})) {
+    for (const [name, value] of Object.entries(withoutLabel(plan).custom ?? {})) {
       const { types = customTypeNames, uses = 0 } = this.#fields.get(name) ?? {};
       this.#fields.set(name, { types: types.filter((type) => fitsType(value, type)), uses: uses + 1 });
     }

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { addSaved } from '../../people-files/census/corrections.ts';
 import { MemoryStore } from '../store.fixture.ts';
-import { convertCatalog } from './catalog.fixture.ts';
+import { convertCatalog, exportCatalog } from './catalog.fixture.ts';
 import { toDefault } from './review-types.ts';
 
 const year = toDefault('planYear', '2027');
@@ -326,4 +326,12 @@ test('a sheet with too few of the saved headers is found by its key, and the rev
 test('an ID that is too long is also reported if the columns need no review', async () => {
   const { said } = await importTwice('plan,deductible\nA,5\n', `plan,deductible\n${'k'.repeat(120)},5\n`);
   expect(said).toContain('1 plan would be refused, because an ID is too long.');
+});
+
+test("an export leaves out a sync's label, and importing it keeps the label", async () => {
+  const { plan } = await importTwice('ID,Ded\nA,5\n', 'ID,Ded\nA,5\n');
+  const labeled = { ...plan, custom: { syncedFrom: ['catalog', '0a1b2c3d', '11111111'] } };
+  const exported = await exportCatalog([labeled]);
+  expect(await exported.text()).not.toContain('syncedFrom');
+  expect((await convertCatalog(exported, {}, [labeled], true)).plans).toEqual([labeled]);
 });

@@ -1,5 +1,6 @@
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { hasCustom, withoutCustom } from '../../../src/plan/custom.ts';
+import { withoutLabel } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { nameRates } from '../../rules/document/rate-periods.ts';
 import { toCsv } from '../../sheets/csv.ts';
@@ -65,7 +66,7 @@ export class PlanTable {
       return `it belongs to ${plan._org}. Export each organization to a separate file`;
     const loss = findLoss(withoutCustom(plan));
     if (loss !== undefined) return loss;
-    this.#omitsCustom ||= hasCustom(plan);
+    this.#omitsCustom ||= hasCustom(withoutLabel(plan));
     for (const sheet of [this.#plans, this.#premiums]) {
       const rows = sheet.toRows(plan, revision);
       for (const name of rows.flatMap(Object.keys)) sheet.columns.add(name);

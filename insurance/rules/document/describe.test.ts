@@ -54,3 +54,13 @@ test('names the network of an amount, and shows a change of the plan’s own cop
     'CT scan: $30 copay → $35 copay',
   ]);
 });
+
+test("a sync's label shows only its source", () => {
+  const toPlan = (...syncedFrom) => ({
+    linkedPlanServices: [],
+    ...(syncedFrom.length > 0 && { custom: { syncedFrom } }),
+  });
+  const [first, second] = ['11111111', '22222222'].map((digest) => toPlan('catalog', '0a1b2c3d', digest));
+  expect(describeChanges(toPlan(), first).map(writeLine)).toEqual(['Custom field syncedFrom: "catalog"']);
+  expect(describeChanges(first, second)).toEqual([]);
+});

@@ -5,6 +5,7 @@ import { isObject, type Json } from '../../../src/lib/json/value.ts';
 import { type CustomChild, isCustomFieldPath, isCustomPath, nameChild } from '../../../src/plan/custom.ts';
 import { compareCustom, findDifference } from '../../../src/plan/document/difference.ts';
 import { escapeStep } from '../../../src/plan/document/tree.ts';
+import { labelField, toShownValue } from '../../../src/plan/sync-label.ts';
 import type { Custom, Plan } from '../../../src/plan/types.ts';
 import { type Price, toMoney, toPrice } from '../care/cost-sharing.ts';
 
@@ -135,6 +136,10 @@ function describeValue({ path, from, to }: Change, services: ReadonlyMap<string,
       .flatMap(([key, value]) => describeValue({ path: `${path}/${key}`, to: value }, services));
   }
   const show = (value: unknown) => (value === undefined ? undefined : writeValue(path, value));
+  if (path === `/custom/${labelField}`) {
+    const [before, after] = [from, to].map((value) => show(toShownValue(labelField, value)));
+    return before === after ? [] : [toLine(name, before, after)];
+  }
   return [toLine(name, show(from), show(to))];
 }
 

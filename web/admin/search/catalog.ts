@@ -1,6 +1,7 @@
 /** What the user's plans have, so that the console offers only what fits them. */
 import { readAdvice } from '../../../packages/planbase-client/advice.ts';
 import { findKind } from '../../../src/plan/kind.ts';
+import { isDigest, labelField } from '../../../src/plan/sync-label.ts';
 import { client, listPlans, take, toReason } from '../../api.ts';
 import { mayHave } from '../../session.ts';
 
@@ -69,8 +70,8 @@ export async function loadValues(name: string, signal: AbortSignal) {
     readonly buckets: readonly { readonly key: unknown; readonly key_as_string?: string }[];
     readonly sum_other_doc_count: number;
   };
-  return {
-    values: terms.buckets.map(({ key, key_as_string }) => key_as_string ?? String(key)),
-    hasMore: terms.sum_other_doc_count > 0,
-  };
+  const values = terms.buckets.map(({ key, key_as_string }) => key_as_string ?? String(key));
+  // A source's name is more frequent than the digests of its labels, so no name is missing once those begin.
+  const shown = name === labelField ? values.filter((value) => !isDigest(value)) : values;
+  return { values: shown, hasMore: terms.sum_other_doc_count > 0 && shown.length === values.length };
 }

@@ -1,9 +1,11 @@
 /** The columns of Plans that follow a plan's name. */
+
 import type { ComponentChildren } from 'preact';
 import { findServices, listServices, type Service } from '../../../insurance/rules/care/benefits.ts';
 import { toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
 import { nameIssuer } from '../../../src/plan/id.ts';
 import { toMetal } from '../../../src/plan/kind.ts';
+import { toShownValue } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import type { PlanSummary } from '../../api.ts';
@@ -83,7 +85,7 @@ const toFieldColumn = (name: string, type: string | undefined): Column => ({
   sortKey: `custom.${name}`,
   show({ plan }) {
     const { custom = {} } = plan ?? {};
-    const text = Object.hasOwn(custom, name) ? showValue(custom[name]) : '';
+    const text = Object.hasOwn(custom, name) ? showValue(toShownValue(name, custom[name])) : '';
     return text === '' ? undefined : (
       <span class="own-value" title={text} translate={false}>
         {text}

@@ -2,6 +2,7 @@
 import { readFlag, readQuantity } from '../../../insurance/plan-files/catalog/custom-cells.ts';
 import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
 import { american } from '../../../insurance/sheets/notation.ts';
+import { withoutLabel } from '../../../src/plan/sync-label.ts';
 import type { Custom, Plan } from '../../../src/plan/types.ts';
 import { checkName, parseText } from './attribute-fields.ts';
 import { toEntryField } from './detail-fields.ts';
@@ -67,9 +68,9 @@ export const toCustomField = (name: string): Field => ({
 
 const listNames = ({ custom = {} }: Plan): string[] => Object.keys(custom);
 
-/** Returns the rows that any of these plans has. */
+/** Returns the rows that any of these plans has. A sync's label is not among them, because it cannot be edited. */
 export const listCustomFields = (plans: readonly Plan[]): Field[] =>
-  [...new Set(plans.flatMap(listNames))].map(toCustomField);
+  [...new Set(plans.map(withoutLabel).flatMap(listNames))].map(toCustomField);
 
 /** Adds a field to one variant. Returns a text if that is not possible. */
 export function addCustomField(

@@ -1,4 +1,5 @@
 import { listCustomChildren, nameChild } from '../../../src/plan/custom.ts';
+import { labelField, readLabel } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { Field } from '../../ui/field.tsx';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
@@ -36,7 +37,8 @@ function VariantFields(props: { readonly editor: Editor; readonly plan: Plan; re
   const ofChildren = listCustomChildren(edited).flatMap((child) =>
     Object.entries(child.custom ?? {}).map(([name, value]) => ({ child, name, value })),
   );
-  if (fields.length + ofChildren.length === 0) return null;
+  const [source] = readLabel(edited) ?? [];
+  if (fields.length + ofChildren.length === 0 && source === undefined) return null;
   const column = { title: nameVariant(plan.objectId), objectIds: [plan.objectId], plan };
   const hasVariants = editor.plans.length > 1;
   const toLabel = (name: string) => (hasVariants ? `${name}, ${column.title}` : name);
@@ -60,6 +62,14 @@ function VariantFields(props: { readonly editor: Editor; readonly plan: Plan; re
             </td>
           </tr>
         ))}
+        {source !== undefined && (
+          <tr>
+            <th scope="row">
+              {labelField} <small>Set by planbase sync</small>
+            </th>
+            <td class="read-only">{source}</td>
+          </tr>
+        )}
         {ofChildren.map(({ child, name, value }) => (
           <tr key={`${child.objectId} ${name}`}>
             <th scope="row">

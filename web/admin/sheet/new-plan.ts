@@ -4,6 +4,7 @@ import { makePlan, present } from '../../../insurance/rules/document/make.ts';
 import { tree } from '../../../src/es/generated/tree.ts';
 import type { TreeNode } from '../../../src/plan/document/tree.ts';
 import { findVariantInId, parseObjectId, splitVariant, toObjectId } from '../../../src/plan/id.ts';
+import { withoutLabel } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { isVariant } from './columns.ts';
 
@@ -131,7 +132,7 @@ export function copyPlan(plan: Plan, name: PlanName, today: string): Plan {
     present({ validFrom: moveDay(validFrom, years), validTo: moveDay(validTo, years) });
   const { source, hiosPlanId, ...attributes } = plan.attributes ?? {};
   return {
-    ...renameObjects(plan, objectId),
+    ...renameObjects(withoutLabel(plan), objectId),
     ...move(plan),
     creationDate: today,
     ...present({

@@ -4,15 +4,16 @@
  * out of the source, even one that was made by replacing the ID everywhere. The second shows that a row has changed,
  * even if an edit has already given the plan the new value. Labels are stored, so their form must not change.
  */
-import type { Plan } from '../../src/plan/types.ts';
+import type { Plan } from './types.ts';
 
 export const labelField = 'syncedFrom';
 
 export type Label = [source: string, idDigest: string, rowDigest: string];
 
+export const isDigest = (item: unknown): boolean => typeof item === 'string' && /^[\da-f]{8}$/.test(item);
+
 /** Returns undefined if the value is not a label, such as that of a company's own field with the same name. */
-export function asLabel(value: unknown): Label | undefined {
-  const isDigest = (item: unknown) => typeof item === 'string' && /^[\da-f]{8}$/.test(item);
+function asLabel(value: unknown): Label | undefined {
   if (!Array.isArray(value) || value.length !== 3 || typeof value[0] !== 'string') return undefined;
   // The checks have shown that it has three texts.
   return value.slice(1).every(isDigest) ? (value as Label) : undefined;
@@ -34,3 +35,7 @@ export function withoutLabel(plan: Plan): Plan {
   const custom = readLabel(plan) === undefined ? all : others;
   return Object.keys(custom).length === 0 ? rest : { ...rest, custom };
 }
+
+/** Returns a custom field's value as people see it. Of a label, that is only the source's name. */
+export const toShownValue = (name: string, value: unknown): unknown =>
+  (name === labelField ? asLabel(value)?.[0] : undefined) ?? value;
