@@ -89,8 +89,7 @@ function explainReview(
 ): string {
   const { corrections = 'columns.json', choices } = opening;
   const open = questions.filter(({ isOptional }) => !isOptional);
-  const year = open.find(({ defaultFor }) => defaultFor === 'planYear');
-  if (year !== undefined) return `${file}: ${year.text} Add --default planYear=YEAR.`;
+  if (open.some(({ defaultFor }) => defaultFor === 'planYear')) return `${file} has plans without a year. Add --default planYear=YEAR.`;
   const defaults = (choices.given ?? [])
     .filter(({ header }) => header === defaultHeader)
     .flatMap(({ value, meaning }) => ['--default', `${value}=${meaning}`]);

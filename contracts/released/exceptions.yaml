@@ -126,3 +126,13 @@
     - page: docs/store/import.md
       replace: --corrections my-columns.json --replace
       with: --corrections my-columns.json --default planYear=2027 --replace
+
+- step: '`import --replace` keeps edits.'
+  examples:
+    # The page before each of these edits one of the plans.
+    - page: docs/store/changes.md
+      replace: two-plans.json --replace --wait
+      with: two-plans.json --replace --overwrite --wait
+    - page: docs/store/api.md
+      replace: two-plans.json --replace --wait
+      with: two-plans.json --replace --overwrite --wait

@@ -92,11 +92,11 @@ async function runNights(nights): Promise<void> {
   if (code === 1) expect(await source.syncRows(last, ...options, '--overwrite')).toMatchObject({ code: 0 });
 
   const fresh = openSource();
-  await fresh.syncRows(last);
+  await fresh.syncRows(last, ...options);
   const result = await source.read();
   expect(toValues(result, source.org)).toEqual(toValues(await fresh.read(), fresh.org));
   expect(listKeys(result, hasStars)).toEqual(listKeys(before, (plan) => hasStars(plan) && !isGone(plan)));
-  expect(await source.syncRows(last)).toMatchObject({ code: 0, result: 'unchanged' });
+  expect(await source.syncRows(last, ...options)).toMatchObject({ code: 0, result: 'unchanged' });
   expect(await source.read()).toEqual(result);
 }
 

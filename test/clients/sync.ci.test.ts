@@ -170,7 +170,8 @@ test.concurrent("a declared market's benchmark follows a deletion, a creation, a
   const toPlans = (number) =>
     makeVariants(undefined, { number, org: source.org }).map((plan) => ({
       ...plan,
-      premiums: [{ ratingArea: 1, counties: ['48201'], prices: { 0: 400 + number } }],
+      ehbShare: 1,
+premiums: [{ ratingArea: 1, counties: ['48201'], prices: { 0: 400 + number } }],
     }));
   const write = (...numbers) => source.write(toLines(numbers.flatMap(toPlans)), 'ndjson');
   const { planYear } = toPlans(1)[0];
@@ -183,11 +184,11 @@ test.concurrent("a declared market's benchmark follows a deletion, a creation, a
   const first = await write(1, 2, 3);
   expect(await source.run(['import', first, '--whole-market'])).toMatchObject({ code: 0 });
   expect(await source.sync([first])).toMatchObject({ code: 0, labeled: 21 });
-  expect(await readDeclared()).toEqual([1, 2, 3]);
+  expect(await readBenchmark()).toBe(402);
   const { changeSet, ...outcome } = await source.sync([await write(2, 3, 4), '--max-delete', '7']);
   expect(outcome).toMatchObject({ code: 0, created: 7, deleted: 7 });
-  expect(await readDeclared()).toEqual([2, 3, 4]);
+  expect(await readBenchmark()).toBe(403);
   expect(await source.run(['undo', changeSet, '--write'], { subject: 'bob' })).toMatchObject({ code: 0 });
-  expect(await readDeclared()).toEqual([1, 2, 3]);
+  expect(await readBenchmark()).toBe(402);
   expect(await source.sync([first])).toMatchObject({ result: 'unchanged' });
 });
