@@ -89,7 +89,8 @@ function explainReview(
 ): string {
   const { corrections = 'columns.json', choices } = opening;
   const open = questions.filter(({ isOptional }) => !isOptional);
-  if (open.some(({ defaultFor }) => defaultFor === 'planYear')) return `${file} has plans without a year. Add --default planYear=YEAR.`;
+  if (open.some(({ defaultFor }) => defaultFor === 'planYear'))
+    return `${file} has plans without a year. Add --default planYear=YEAR.`;
   const defaults = (choices.given ?? [])
     .filter(({ header }) => header === defaultHeader)
     .flatMap(({ value, meaning }) => ['--default', `${value}=${meaning}`]);

@@ -171,15 +171,14 @@ test.concurrent("a declared market's benchmark follows a deletion, a creation, a
     makeVariants(undefined, { number, org: source.org }).map((plan) => ({
       ...plan,
       ehbShare: 1,
-premiums: [{ ratingArea: 1, counties: ['48201'], prices: { 0: 400 + number } }],
+      premiums: [{ ratingArea: 1, counties: ['48201'], prices: { 0: 400 + number } }],
     }));
-  const write = (...numbers) => source.write(toLines(numbers.flatMap(toPlans)), 'ndjson');
-  const { planYear } = toPlans(1)[0];
-  const readDeclared = async () => {
-    const { benchmarkPlans } = await (await source.as('ann', 'GET', `/v1/markets/TX/${planYear}`)).json();
-    return benchmarkPlans
-      .flatMap(({ objectIds }) => objectIds.map((id) => Number(/(\d)-01:/.exec(id)[1])))
-      .sort();
+  const write = (...numbers) =>
+    source.write(toLines(numbers.flatMap(toPlans)).replaceAll(/(?<=[:"])2026/g, '2027'), 'ndjson');
+  const readBenchmark = async () => {
+    const body = JSON.stringify({ planYear: 2027, county: '48201', income: 30_000, people: [{ age: 40 }] });
+    const headers = { 'content-type': 'application/json' };
+    return (await (await source.as('ann', 'POST', '/v1/quotes', { headers, body })).json()).subsidy.benchmark;
   };
   const first = await write(1, 2, 3);
   expect(await source.run(['import', first, '--whole-market'])).toMatchObject({ code: 0 });
