@@ -187,7 +187,7 @@ function startProxy(intercept) {
   return proxy.url.origin;
 }
 
-test('a colleague’s edit of one variant holds back a table’s whole plan, even during the import', async () => {
+test('a colleague’s edit of one variant is merged, but one during the import holds back the whole plan', async () => {
   const org = await openOrg([start, start, start]);
   await org.addNote(0, '01');
   const proxy = startProxy(async (_, body) => {
@@ -196,7 +196,7 @@ test('a colleague’s edit of one variant holds back a table’s whole plan, eve
   const { code, errors } = await org.run(toTables([raised, raised, raised]), ['--replace'], proxy);
   expect([code, errors]).toEqual([1, expect.stringContaining('change together or not at all')]);
   expect(await Promise.all([0, 1, 2].map(org.readDeductibles))).toEqual(
-    [1000, 1000, 1200].map((amount) => variants.map(() => amount)),
+    [1200, 1000, 1200].map((amount) => variants.map(() => amount)),
   );
   const failed = await Bun.file(join(org.folder, 'plans.csv.failed.ndjson')).text();
   expect(
