@@ -1,6 +1,5 @@
 import { expect, test } from 'bun:test';
 import { readCensus } from '../people-files/census/read-census.ts';
-import { parsePrice } from '../rules/care/cost-sharing.ts';
 import { convertFiles } from './convert.fixture.ts';
 import { JsonDoubts } from './json/doubts.ts';
 import { MemoryStore } from './store.fixture.ts';
@@ -44,11 +43,6 @@ test.each([
 ])('a table with the cells %j is read with decimal commas', async (cells, deductible) => {
   const read = await convertFiles({ 'a.csv': toTable(...cells) });
   expect(read).toMatchObject({ said: [], plans: [{ planCostShares: { deductible } }] });
-});
-
-test('a typed copay has whole cents', () => {
-  expect(['$4,5000', '$45.0050'].map(parsePrice)).toEqual([undefined, undefined]);
-  expect(parsePrice('33.3333%')).toMatchObject({ coinsurance: 0.333333 });
 });
 
 const withCounties = (places: string) => ({

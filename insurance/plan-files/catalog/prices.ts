@@ -77,12 +77,12 @@ export const writePercent = (share: number): string => `${writeNumber(Number((sh
 const writeDollars = (amount: number): string => `$${writeNumber(amount).replace(/\.\d$/, '$&0')}`;
 
 /** Writes a price with all its terms, and in words, so that no spreadsheet takes it for a number. */
-export function writeCatalogPrice(price: Price): string {
+export function writeCatalogPrice(price: Price, writeCopay = writeDollars): string {
   const { covered = true, copay, coinsurance, per, deductibleApplies } = price;
   if (!covered) return notCovered;
   if (!isPriced(price)) return 'Covered';
   const parts: string[] = [];
-  if (copay) parts.push(`${writeDollars(copay)} copay`);
+  if (copay) parts.push(`${writeCopay(copay)} copay`);
   if (coinsurance) parts.push(`${writePercent(coinsurance)} coinsurance`);
   const [first = 'No charge', ...others] = parts;
   const amounts = [per === undefined ? first : `${first} per ${per}`, ...others].join(' and ');

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { parsePrice, readPrice, toPrice, writePrice } from './cost-sharing.ts';
+import { readPrice, toPrice, writePrice } from './cost-sharing.ts';
 
 const none = 'Not Applicable';
 
@@ -96,25 +96,18 @@ test.each([
     '$30 Copay and 35% Coinsurance after deductible',
     { copay: 30, coinsurance: 0.35, deductibleApplies: 'first' },
   ],
-] as const)('%p means the same in a file and in the editor', (text, price) => {
-  expect(parsePrice(text)).toEqual({ covered: true, ...price });
+] as const)('%p is read with all its terms', (text, price) => {
   expect(readPrice(text, '', () => {})).toEqual({ deductibleApplies: 'no', ...price, text });
 });
 
 test.each(['Covered', '120%', '$25 or 20%', '$5 and $10', '5 and 50%', '$20%', '$20 coinsurance', '$5 and'])(
-  '%p is a price neither in a file nor in the editor',
+  '%p is not a price',
   (text) => {
     const unreadable: string[] = [];
     expect(readPrice(text, '', (cell) => unreadable.push(cell))).toEqual({ text });
     expect(unreadable).toEqual(['copay']);
-    expect(parsePrice(text)).toBeUndefined();
   },
 );
-
-test('the editor refuses what only a column or a whole file could decide', () => {
-  for (const text of ['25', '$70,50', '']) expect(parsePrice(text)).toBeUndefined();
-  expect(parsePrice(' Not Covered')).toEqual({ covered: false });
-});
 
 test.each([
   [{ covered: false, copay: 0 }, 'Not covered'],
@@ -147,7 +140,6 @@ test('any price that is written or displayed is parsed back to the same price', 
   );
   const readsBack = fc.property(prices, (price) => {
     expect(readPrice(...writePrice(price), () => {})).toEqual({ ...price, text: expect.any(String) });
-    expect({ deductibleApplies: 'no', ...parsePrice(toPrice(price)) }).toEqual({ covered: true, ...price });
   });
   fc.assert(readsBack, { seed: 1, numRuns: 300 });
 });

@@ -2,7 +2,6 @@
 import { equal, type JsonObject } from '../../../src/lib/json/value.ts';
 import type { Benefit } from '../../../src/plan/types.ts';
 import {
-  hasCommaBeforeCents,
   hasMisplacedComma,
   type NumberNotation,
   readNumber,
@@ -140,18 +139,6 @@ function combine(parts: readonly Part[]): Price | undefined {
     ...(per !== undefined && { per }),
     ...(deductibleApplies !== undefined && { deductibleApplies }),
   };
-}
-
-/** Reads a price that somebody types. It has `deductibleApplies` only if the text says so. `25` could mean two things. */
-export function parsePrice(typed: string): Price | undefined {
-  if (isNotCovered(typed.trim())) return { covered: false };
-  // A file shows whether it has decimal commas; a single `$70,50` may be a typo.
-  if (hasCommaBeforeCents(typed)) return undefined;
-  // Only a share can have more than two decimals.
-  if (/\.\d{3}(?!\d*\s*(?:%|co-?ins))/i.test(typed)) return undefined;
-  const parts = readParts(typed);
-  const price = parts && combine(parts);
-  return price && { covered: true, ...price };
 }
 
 /** A new amount keeps the former terms that its text does not mention. Words such as "No charge" are a whole price. */

@@ -8,6 +8,7 @@ import { escapeStep } from '../../../src/plan/document/tree.ts';
 import { labelField, toShownValue } from '../../../src/plan/sync-label.ts';
 import type { Custom, Plan } from '../../../src/plan/types.ts';
 import { type Price, toMoney, toPrice } from '../care/cost-sharing.ts';
+import { hasAmount } from '../care/stale-texts.ts';
 
 /** A change as people would say it: `Primary care visit: $30 copay → $35 copay`. */
 export interface ChangeLine {
@@ -57,7 +58,7 @@ export function describeRevisions(plan: Plan, revisions: readonly (readonly Chan
     const after = readPrice(path, changes, 'to', prices.get(path));
     prices.set(path, before);
     const name = before?.name ?? after?.name ?? describePlace(path, services);
-    const line = toLine(name, before && toPrice(before), after && toPrice(after));
+    const line = toLine(name, before && writePrice(before, after), after && writePrice(after, before));
     return line.from === line.to ? each() : [line];
   };
   return revisions.map((changes) => {
@@ -67,6 +68,12 @@ export function describeRevisions(plan: Plan, revisions: readonly (readonly Chan
       ...group.flatMap(describeCustomOfChild),
     ]);
   });
+}
+
+/** "No deductible" usually goes without saying. It is said if the price on the other side leaves the deductible open. */
+function writePrice(price: Price, other: Price | undefined): string {
+  const isOpen = other !== undefined && hasAmount(other) && other.deductibleApplies === undefined;
+  return isOpen && price.deductibleApplies === 'no' ? `${toPrice(price)}, no deductible` : toPrice(price);
 }
 
 /** Lists the custom fields that come or go with a benefit or a service, whose own line does not show them. */

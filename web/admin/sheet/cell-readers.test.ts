@@ -98,7 +98,6 @@ const cases: readonly Case[] = [
       says: 'would be a copay of $0.20',
       because: 'its column is only for copays',
     },
-    editor: { value: '$0.20 copay', because: 'it replaces a copay, and the cell shows the result at once' },
   },
   { kind: 'price', cell: '$15,00', beside: ['$2,500', '$3,000'], says: 'has a misplaced comma' },
   { kind: 'price', cell: '$2,500 max per calendar year', says: unrecognized },

@@ -1,13 +1,18 @@
 import { useId, useState } from 'preact/hooks';
 import { findVariantInId } from '../../../src/plan/id.ts';
+import { hasInsurance } from '../../site.ts';
 import { selectOnFocus } from '../../ui/select-on-focus.ts';
 import type { Column } from './columns.ts';
+import { isBenefitField } from './cost-fields.ts';
+import { mayBeQuoted } from './credits.ts';
+import { DeductibleChoice } from './deductible-choice.tsx';
 import { type Editor, toCell } from './editor.ts';
-import { type Cell, type Draft, findEditOf, findTypo, putBack, typeInto } from './edits.ts';
+import { type Cell, type Draft, findEditOf, findTypo, putBack, setCell, typeInto } from './edits.ts';
 import { type Field, readSlot, type Slot, showValue } from './field.ts';
 import { findAbout } from './findings.ts';
 import { cellsByInput, listCellsFrom, moveFocus } from './grid.ts';
 import { pasteRange, readRange } from './paste.ts';
+import { lacksDeductibleTerm } from './price-cell.ts';
 
 export const toCellId = ({ field, objectIds, slot }: Cell): string =>
   encodeURIComponent(`${field.key} ${slot?.key ?? ''} ${objectIds[0]}`);
@@ -54,7 +59,7 @@ function useTyping({ plans, draft, change, isReadOnly }: Editor, cell: Cell) {
 }
 
 function Value({ text }: { readonly text: string }) {
-  const [, amount = text, rest] = /^(.+?)(,? (?:after|then) deductible)$/.exec(text) ?? [];
+  const [, amount = text, rest] = /^(.+?)(,? (?:after|then|no) deductible)$/.exec(text) ?? [];
   return (
     <>
       {amount}
@@ -86,8 +91,13 @@ export function CellInput(props: {
   const text = showValue(format, value);
   const from = readSlot(slot, edit?.from);
   const was = from === undefined || format.show(from) === text ? undefined : format.show(from);
+  const price = isBenefitField(field) && !typo ? field.read(plan) : undefined;
   const keepsDeductible =
-    typed !== undefined && !typo && text.endsWith(' deductible') && !/deductible/i.test(typed);
+    typed !== undefined && (price?.deductibleApplies ?? 'no') !== 'no' && !/\bded|\ba\/?d$/i.test(typed);
+  const chooseTerm = (deductibleApplies: string) => {
+    editor.change((last) => setCell(last, plans, cell, { ...price, deductibleApplies }));
+    document.getElementById(toCellId(cell))?.focus();
+  };
   const earlier = editor.lastYear.find(({ objectId }) =>
     column.objectIds.some((id) => findVariantInId(id) === findVariantInId(objectId)),
   );
@@ -132,6 +142,13 @@ export function CellInput(props: {
         )}
         {keepsDeductible && (
           <small class="hint">The deductible still applies, unless you add “no deductible”.</small>
+        )}
+        {price && lacksDeductibleTerm(price) && (
+          <DeductibleChoice
+            label={props.label}
+            mentionsQuotes={mayBeQuoted([plan]) || (hasInsurance && edit !== undefined)}
+            onChoose={editor.isReadOnly ? undefined : chooseTerm}
+          />
         )}
         <span hidden>{notes.filter(Boolean).join(' ')}</span>
         {earlier && (

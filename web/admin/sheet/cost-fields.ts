@@ -1,19 +1,14 @@
 /** The rows of cost sharing: deductibles, maximums, and services of both kinds. */
-import { toUsualWords } from '../../../insurance/plan-files/catalog/prices.ts';
+import { isPriced } from '../../../insurance/plan-files/catalog/prices.ts';
 import { byImportance } from '../../../insurance/rules/care/benefits.ts';
-import {
-  keepTerms,
-  type Price,
-  parsePrice,
-  toMoney,
-  toPrice,
-} from '../../../insurance/rules/care/cost-sharing.ts';
+import { type Price, toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
 import { namedServices } from '../../../insurance/rules/care/service-words.ts';
 import { present } from '../../../insurance/rules/document/make.ts';
 import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
 import { readAmount } from '../../../insurance/sheets/cells.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
 import { type Field, type Reading, toParse, uniqueFields, withProperty } from './field.ts';
+import { askAboutFraction, parseCellPrice, showPrice, toCellPrice } from './price-cell.ts';
 
 export interface CostField<Value = unknown> extends Field<Value> {
   /** Whether it is shown only on request. */
@@ -32,6 +27,13 @@ export const readDollars = (text: string): number | undefined =>
 
 const parseDollars = (isRequired: boolean) =>
   toParse(readDollars, 'Enter an amount, such as $1,500.', isRequired);
+
+const parseCopay =
+  (isRequired: boolean) =>
+  (text: string): Reading<number> => {
+    const question = askAboutFraction(text);
+    return question === undefined ? parseDollars(isRequired)(text) : { error: question };
+  };
 
 const amountNames = {
   deductible: 'Deductible',
@@ -55,7 +57,7 @@ export const amountFields = (Object.keys(amountNames) as AmountName[]).map(
     read: (plan) => plan.planCostShares[name],
     write: (plan, value) => ({ ...plan, planCostShares: withProperty(plan.planCostShares, name, value) }),
     show: toMoney,
-    parse: parseDollars(name === 'deductible'),
+    parse: name === 'copay' ? parseCopay(false) : parseDollars(name === 'deductible'),
   }),
 );
 
@@ -66,7 +68,7 @@ function listAmountFields(plans: readonly Plan[]): CostField<number>[] {
   return amountFields.map((field) => {
     const isMinor = plans.every((plan) => field.read(plan) === undefined);
     if (field.name !== amountNames.copay) return { ...field, isMinor };
-    return { ...field, parse: parseDollars(needsCopay), isMinor: isMinor && !offersCopay };
+    return { ...field, parse: parseCopay(needsCopay), isMinor: isMinor && !offersCopay };
   });
 }
 
@@ -76,27 +78,9 @@ export const toCommonId = (plan: Plan, objectId: string): string =>
 
 const toOwnId = (plan: Plan, id: string): string => (id.startsWith(':') ? plan.objectId + id : id);
 
-/** Uses the filed text only if there is neither a copay nor coinsurance. */
-function toCellPrice({ covered = true, copay, coinsurance, per, deductibleApplies, text }: Price): Price {
-  if (!covered) return { covered };
-  if (copay === undefined && coinsurance === undefined) return present({ covered, text });
-  return present({ covered, copay, coinsurance, per, deductibleApplies: deductibleApplies ?? 'no' });
-}
-
-function parseCellPrice(text: string, shown: Price | undefined): Reading<Price> {
-  // For a copay, a bare number means dollars, as in a file's copay column.
-  const isCopay = shown?.copay !== undefined && shown.coinsurance === undefined;
-  const words = toUsualWords(text);
-  const price = parsePrice(words) ?? (isCopay ? parsePrice(`$${words}`) : undefined);
-  if (price === undefined)
-    return { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' };
-  return { value: toCellPrice(keepTerms(price, text, shown)) };
-}
-
 function withPrice(benefit: Benefit, price: Price): Benefit {
-  const { copay, coinsurance, per, deductibleApplies, text, otherTiers, ...kept } = benefit;
-  if (price.covered === false) return { ...kept, covered: false };
-  return { ...kept, text: toPrice(price), ...price, ...present({ otherTiers }) };
+  const { copay, coinsurance, per, deductibleApplies, text, ...kept } = benefit;
+  return { ...kept, ...(isPriced(price) && { text: toPrice(price) }), ...price };
 }
 
 const usualServices = [
@@ -109,6 +93,8 @@ const usualServices = [
   'preferred-brand-drugs',
   'specialty-drugs',
 ];
+
+export const isBenefitField = (field: Field): field is Field<Price> => field.origin?.kind === 'benefit';
 
 /** @param id its code or, without one, what `toCommonId` returns */
 export function toBenefitField(id: string, { name, code }: Pick<Benefit, 'name' | 'code'>): CostField<Price> {
@@ -142,7 +128,7 @@ export function toBenefitField(id: string, { name, code }: Pick<Benefit, 'name' 
       );
       return { ...plan, benefits };
     },
-    show: (price) => toPrice(price).replaceAll(/ copay| coinsurance/g, ''),
+    show: showPrice,
     parse: parseCellPrice,
   };
 }
@@ -205,7 +191,7 @@ export function toLinkedFields(id: string, title: string) {
       return replace(plan, { ...service, planserviceCostShares });
     },
     show: toMoney,
-    parse: parseDollars(true),
+    parse: member === 'copay' ? parseCopay(true) : parseDollars(true),
   });
   const parts = [toAmount('copay'), toAmount('deductible')] as const;
   return [{ ...name, parts }, ...parts] as const;

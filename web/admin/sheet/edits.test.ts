@@ -46,7 +46,8 @@ test.each([
 test.each([
   ['Specialist visit', '70 or so'],
   ['Specialist visit', ''],
-  ['Acupuncture', '30'],
+  ['Specialist visit', '0.2'],
+  ['Copay', '0.2'],
   ['Deductible', ''],
   ['Deductible', '70,50'],
   ['Rating area 1', '95%'],
@@ -147,7 +148,7 @@ test('each remedy that the sheet offers resolves its finding', () => {
   const { findings, cells } = evaluate(layOut(silver), draft);
   const isRise = ({ code }) => code === 'cost-rises';
   const remedies = listRemedies(findings.find(isRise), draft, silver, cells);
-  expect(remedies.map(({ label }) => label)).toEqual(['Make it $70, too', 'Put it back']);
+  expect(remedies.map(({ label }) => label)).toEqual(['Make it the same: $70, no deductible', 'Put it back']);
   for (const remedy of remedies) expect(checkPlan(apply(silver, remedy.draft)).filter(isRise)).toEqual([]);
 });
 

@@ -86,5 +86,5 @@ export function listRemedies(
   // Offers to copy a service's price to the other variants, but not a deductible or maximum, which they rarely share.
   if (others.length === 0 || edit.to === undefined || finding.service === undefined) return [back];
   const same = others.reduce((next, cell) => setCell(next, plans, cell, edit.to), draft);
-  return [{ label: `Make it ${showValue(edit.field, edit.to)}, too`, draft: same }, back];
+  return [{ label: `Make it the same: ${showValue(edit.field, edit.to)}`, draft: same }, back];
 }

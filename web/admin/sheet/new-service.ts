@@ -34,7 +34,12 @@ export function addService(draft: Draft, plans: readonly Plan[], service: NewSer
     const free = plans.find((plan) => findKind(plan).variant === '02');
     if (free === undefined || typeof reading.value === 'string' || price.toLowerCase() === 'not covered')
       continue;
-    added = typeInto(added, plans, { field, objectIds: [free.objectId] }, linked ? '$0' : 'No charge');
+    added = typeInto(
+      added,
+      plans,
+      { field, objectIds: [free.objectId] },
+      linked ? '$0' : 'No charge, no deductible',
+    );
   }
   return added;
 }

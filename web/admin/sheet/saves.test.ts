@@ -34,7 +34,7 @@ const describe = (after) =>
   );
 
 test.each([
-  [{ 'Specialist visit': '70' }, ['Specialist visit: $80 → $70 × 3']],
+  [{ 'Specialist visit': '70' }, ['Specialist visit: $80, no deductible → $70, no deductible × 3']],
   [{ 'Rating area 1': '-5%', 'Rating area 2': '-5%' }, ['Rates: −5% × 7']],
   [{ 'Rating area 2': '410' }, ['Rating area 2 (+2.5%): $400.00 → $410.00 × 7']],
 ])('the history describes the edit %j once, without derived values', (texts, lines) => {

@@ -1,0 +1,30 @@
+import type { Price } from '../../../insurance/rules/care/cost-sharing.ts';
+
+const choices = [
+  ['first', 'After deductible'],
+  ['no', 'No deductible'],
+] as const;
+
+/** Stands below a price that does not say whether the deductible applies. */
+export function DeductibleChoice(props: {
+  /** The name of the cell. */
+  readonly label: string;
+  readonly mentionsQuotes: boolean;
+  /** Undefined for those who may only read. */
+  readonly onChoose: ((term: NonNullable<Price['deductibleApplies']>) => void) | undefined;
+}) {
+  const { label, mentionsQuotes, onChoose } = props;
+  return (
+    <small class="choice">
+      Deductible not stated{mentionsQuotes && ', so quotes cannot use this price'}.{' '}
+      {onChoose &&
+        choices.map(([term, text]) => (
+          // Tab goes from cell to cell. With a keyboard, people type the same words after the amount.
+          <button key={term} type="button" class="link" tabIndex={-1} onClick={() => onChoose(term)}>
+            {text}
+            <span class="hide">: {label}</span>
+          </button>
+        ))}
+    </small>
+  );
+}

@@ -1,0 +1,65 @@
+/** A benefit's price in a cell of the sheet. It has the grammar of an import, and shows every term that is stored. */
+import {
+  isPriced,
+  readBareNumber,
+  readCatalogPrice,
+  toUsualWords,
+  writeCatalogPrice,
+  writePercent,
+} from '../../../insurance/plan-files/catalog/prices.ts';
+import { type Price, toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
+import { present } from '../../../insurance/rules/document/make.ts';
+import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
+import { american } from '../../../insurance/sheets/notation.ts';
+import type { Reading } from './field.ts';
+
+/** Picks a benefit's price. Its filed text counts only if there is neither a copay nor coinsurance. */
+export function toCellPrice(benefit: Price): Price {
+  const { covered = true, copay, coinsurance, per, deductibleApplies, text } = benefit;
+  if (!covered) return { covered };
+  return present(
+    isPriced(benefit) ? { covered, copay, coinsurance, per, deductibleApplies } : { covered, text },
+  );
+}
+
+export const showPrice = (price: Price): string =>
+  isPriced(price) ? writeCatalogPrice(price, toMoney).replaceAll(/ copay| coinsurance/g, '') : toPrice(price);
+
+/** Whether a price has an amount, but does not say whether the deductible applies. */
+export const lacksDeductibleTerm = (price: Price): boolean =>
+  isPriced(price) && price.deductibleApplies === undefined;
+
+/** Returns the question that a text such as `0.2` raises where a copay is expected; undefined for other texts. */
+export function askAboutFraction(text: string): string | undefined {
+  const number = readBareNumber(toUsualWords(text), american)?.number ?? 0;
+  if (number <= 0 || number >= 1) return undefined;
+  const [dollars, percent] = [toMoney(number), writePercent(number)];
+  return `Is this a copay of ${dollars}, or ${percent} coinsurance? Enter it with $ or %.`;
+}
+
+/** @param shown the price that the text replaces */
+export function parseCellPrice(text: string, shown: Price = {}): Reading<Price> {
+  const question = askAboutFraction(text);
+  if (question !== undefined) return { error: question };
+  const bare = readBareNumber(toUsualWords(text), american)?.number;
+  if (bare !== undefined && shown.coinsurance !== undefined)
+    return { error: `Enter ${bare}% for coinsurance, or ${toMoney(bare)} for a copay.` };
+  const price = mayBeTypo(text) ? undefined : readCatalogPrice(text, american);
+  if (price === undefined)
+    return { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' };
+  return { value: isPriced(price) ? { ...findKeptTerms(price, text, shown), ...price } : price };
+}
+
+/** Only a whole file can show that `$70,50` has a decimal comma, and only a share has more than two decimals. */
+const mayBeTypo = (text: string): boolean =>
+  hasCommaBeforeCents(text) || /\.\d{3}(?!\d*\s*(?:%|co-?ins))/i.test(text);
+
+/** A new amount keeps the former terms. Words such as "No charge" keep only "no deductible," which they agree with. */
+function findKeptTerms({ copay }: Price, text: string, { deductibleApplies, per }: Price): Price {
+  const isAmount = /\d/.test(text) && !toUsualWords(text).startsWith('no charge');
+  return present({
+    deductibleApplies: isAmount || deductibleApplies === 'no' ? deductibleApplies : undefined,
+    // Coinsurance is a share of the whole cost, so a copay's "per day" would not fit it.
+    per: copay ? per : undefined,
+  });
+}
