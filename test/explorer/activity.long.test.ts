@@ -74,7 +74,7 @@ test('a conflict changes nothing until the user undoes the other plans, and the 
   const limits = row(/Imported\s*limits.csv/);
   await limits.getByRole('button', { name: 'Undo this import' }).click();
   await limits
-    .getByText('99901TX0010010-01: Deductible was 3000 at this revision, and is 3100 now')
+    .getByText(/^99901TX0010010-01: .+ has since changed Deductible from \$3,000 to \$3,100\./)
     .waitFor();
   expect(await readDeductible(1)).toBe(3_000);
   await expectGoodView(page);

@@ -172,7 +172,7 @@ async function undo(user) {
   const at = random.integer(0, Math.min(history.length, 3) - 1);
   const back = new Map([...history[at]].map(([cell, { from, to }]) => [cell, { from: to, to: from }]));
   const start = () => user.page.locator('.side .undo').nth(at).click();
-  if (listContested(back).length > 0) await start().then(() => report(user, 'changed again later'));
+  if (listContested(back).length > 0) await start().then(() => report(user, 'has since changed'));
   else await commit(user, 'Undone', back, start);
   await decide(user);
 }

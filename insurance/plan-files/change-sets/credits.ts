@@ -1,10 +1,12 @@
 /** Says what changes do to tax credits, before they are written. */
 
 import { read, readEach, type Send, type Written } from '../../../src/client/change-sets/history.ts';
+import { maxPlans } from '../../../src/client/change-sets/lost.ts';
 import { listEdits, readTrails } from '../../../src/client/change-sets/trails.ts';
 import { readWayBack } from '../../../src/client/change-sets/way-back.ts';
 import { inOrg } from '../../../src/client/writes/send.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { inGroups } from '../../../src/lib/groups.ts';
 import { findVariantInId } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import {
@@ -67,14 +69,35 @@ export async function readUndoEffect(
     !kept.has(objectId) && (findVariantInId(objectId) ?? '01') === '01';
   const edits = listEdits(writes).filter(mayCount);
   const undeclared = listUndeclared(writes);
-  if (edits.some(({ objectId }) => undeclared.has(objectId))) return mayStop;
-  if (new Set(edits.map(({ objectId }) => objectId)).size > maxComparedPlans) return tooManyPlans;
-  const changes = await readEach(await readTrails(send, edits), async (trail) => {
+  const objectIds = [...new Set(edits.map(({ objectId }) => objectId))];
+  const isLarge = objectIds.length > maxComparedPlans;
+  const warning = objectIds.some((id) => undeclared.has(id)) ? mayStop : isLarge && tooManyPlans;
+  if (warning && (await hasAnyRates(send, objectIds))) return warning;
+  // The plans may still have had rates before the change. Of a large one, only a few are read to find out.
+  const compared = new Set(isLarge ? objectIds.slice(0, maxPlans) : objectIds);
+  const trails = await readTrails(
+    send,
+    edits.filter(({ objectId }) => compared.has(objectId)),
+  );
+  const changes = await readEach(trails, async (trail) => {
     const { stored, stops } = await readWayBack(send, trail);
     return { before: stored.plan, after: (stops.at(-1) ?? stored).plan };
   });
   // Plans without rates have nothing to do with tax credits.
-  if (!changes.flatMap(listSides).some(({ premiums }) => premiums?.length))
-    return { mayChange: false, lines: [] };
-  return await readCreditEffect(send, changes);
+  if (!changes.flatMap(listSides).some(hasRates)) return { mayChange: false, lines: [] };
+  return warning || (await readCreditEffect(send, changes));
+}
+
+const hasRates = (plan: Plan | undefined): boolean => Boolean(plan?.premiums?.length);
+
+/** Asks the search index, which takes one request for many plans. */
+async function hasAnyRates(send: Send, objectIds: readonly string[]): Promise<boolean> {
+  for (const group of inGroups(objectIds, maxPlans)) {
+    const query = new URLSearchParams(group.map((objectId): [string, string] => ['objectId', objectId]));
+    const path = `/v1/plans?${query}&include=plan&limit=${maxPlans}`;
+    // An undo must also work while searches fail, and then the plans may have rates.
+    const page = await read<{ items: { plan?: Plan }[] }>(send, path).catch(() => undefined);
+    if (page === undefined || page.items.some(({ plan }) => hasRates(plan))) return true;
+  }
+  return false;
 }

@@ -9,7 +9,7 @@ import { Reversal, type UndoOptions, type UndoRules } from '../../../src/client/
 import { listEdits } from '../../../src/client/change-sets/trails.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { parseObjectId, toShownId, withoutVariant } from '../../../src/plan/id.ts';
-import { describePlace } from '../../rules/document/describe.ts';
+import { describeEdit, describePlace } from '../../rules/document/describe.ts';
 import { stateOfPlan } from '../cms/values.ts';
 import { type MarketName, toMarketPath, toSourceWithdrawal } from '../declarations.ts';
 import { declare } from '../declare.ts';
@@ -58,9 +58,13 @@ export function listUndeclared(writes: readonly Written[]): Set<string> {
   return new Set(undeclared.flat().map(({ objectId }) => objectId));
 }
 
-/** Replaces the JSON Pointer at the start of a conflict's detail with a readable name. */
-const describe: UndoRules['describe'] = ({ objectId, detail }) =>
-  `${toShownId(objectId)}: ${detail.replace(/^\/.*?(?= was )/, (path) => describePlace(path, new Map()))}`;
+const describe: UndoRules['describe'] = ({ objectId, detail, edits = [] }) =>
+  [
+    `${toShownId(objectId)}:`,
+    ...edits.map(({ author, plan, changes }) => describeEdit(author, plan, changes)),
+    // The API's own refusals start with a JSON Pointer.
+    detail.replace(/^\/.*?(?= was )/, (path) => describePlace(path, new Map())),
+  ].join(' ');
 
 /**
  * Clears what an import of federal (CMS) files recorded about a market: the date of its data, and whether it agreed

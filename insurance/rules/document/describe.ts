@@ -1,5 +1,6 @@
 /** The words for a change, in the command, the review of files, and a plan's history. */
 
+import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { isObject, type Json } from '../../../src/lib/json/value.ts';
 import { type CustomChild, isCustomFieldPath, isCustomPath, nameChild } from '../../../src/plan/custom.ts';
@@ -27,6 +28,22 @@ export const removed = 'removed';
 export function writeLine({ name, from, to }: ChangeLine): string {
   if (to === undefined) return name;
   return from === undefined ? `${name}: ${to}` : `${name}: ${from} → ${to}`;
+}
+
+/**
+ * Says in a sentence who made the first of some changes, and how many others there are.
+ *
+ * @param plan the plan after the changes
+ */
+export function describeEdit(author: string | undefined, plan: Plan, changes: readonly Change[]): string {
+  const [[{ name, from, to } = { name: 'the plan' }, ...others] = []] = describeRevisions(plan, [changes]);
+  const act =
+    to === removed
+      ? `removed ${name}`
+      : `changed ${name}${from ? ` from ${from}` : ''}${to ? ` to ${to}` : ''}`;
+  const more =
+    others.length > 0 ? ` ${count(others.length, 'other value has', 'other values have')} changed, too.` : '';
+  return `${author ?? 'Someone'} has since ${act}.${more}`;
 }
 
 /** Says how two plans differ. */

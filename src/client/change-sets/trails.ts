@@ -16,6 +16,8 @@ export interface Trail {
   readonly writes: readonly Written[];
   /** The writes of earlier undos of this change, unless those undos were themselves undone. */
   readonly undos: readonly Written[];
+  /** The newer writes that are still in effect. */
+  readonly later: readonly Written[];
   /** The latest write that someone made to the plan after an earlier undo had begun. Undos do not count. */
   readonly edit: Written | undefined;
 }
@@ -47,7 +49,7 @@ export async function readTrails(
   const undoes = (write: Written) => isUndoOf(toChangeId(write), change);
   // The result is unused: filtering by change set makes the API wait until the history has every write so far.
   await listRevisions(send, { changeSet: change, org, limit: '1' });
-  const found: (Omit<Trail, 'edit'> & { readonly later: readonly Written[] })[] = [];
+  const found: Omit<Trail, 'edit'>[] = [];
   const places = new Map<number, number>();
   const toPlace = (write: Written | undefined) =>
     write ? (places.get(write.revision) ?? write.revision) : 0;
@@ -76,7 +78,7 @@ export async function readTrails(
   const begun = found.reduce((least, { undos }) => Math.min(least, ...undos.map(toPlace)), Infinity);
   // Users resolve a conflict by undoing the later change. Such an undo must not count as a new conflicting edit.
   const isEdit = (write: Written) => toPlace(write) > begun && !isUndo(toChangeId(write));
-  return found.map(({ later, ...trail }) => ({ ...trail, edit: later.find(isEdit) }));
+  return found.map((trail) => ({ ...trail, edit: trail.later.find(isEdit) }));
 }
 
 /**

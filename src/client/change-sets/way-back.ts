@@ -1,5 +1,4 @@
 /** Reads a plan's history and calculates the inverse change (its "way back"), where the API's `undo` is not enough. */
-import { describeValues } from '../../plan/document/reverse.ts';
 import type { Fault } from '../writes/transact.ts';
 import {
   ErasedError,
@@ -11,6 +10,7 @@ import {
   type StoredVersion,
   type Written,
 } from './history.ts';
+import { explainObstacle } from './obstacle.ts';
 import { type Change, isSame, listObjects, rewind, type Stop } from './rewind.ts';
 import type { Trail } from './trails.ts';
 
@@ -42,8 +42,10 @@ export async function readWayBack(send: Send, trail: Trail): Promise<WayBack> {
   }
   const results = rewind(changes, done.before);
   const end = results.at(-1) ?? { plan: done.after };
-  if ('reason' in end)
-    return stay(...(end.conflicts?.map((each) => `${each.path} ${describeValues(each)}`) ?? [end.reason]));
+  if ('reason' in end) {
+    const since = { before: changes[0]?.after, after: done.before };
+    return { ...stay(), faults: [await explainObstacle(send, trail, end, since)] };
+  }
   if (isSame(end.plan, done.after) && (undos.length > 0 || edit !== undefined)) return stay();
   if (edit !== undefined || !isSame(done.after, stored.plan)) return stay(describeEdit(edit));
   const stops = writes.flatMap(({ revision }, at) => {

@@ -9,12 +9,22 @@ type Schemas = components['schemas'];
 export type Write = Schemas['TransactionWrite'];
 export type Item = Schemas['TransactionItem'];
 
+export interface LaterEdit {
+  /** Undefined if the history does not show who made it. */
+  readonly author: string | undefined;
+  /** As it is now. */
+  readonly plan: Plan;
+  readonly changes: readonly { readonly path: string; readonly from?: unknown; readonly to?: unknown }[];
+}
+
 /** Why a plan cannot be written. */
 export interface Fault {
   readonly objectId: string;
   readonly detail: string;
   /** The other plan that already owns one of this plan's objects, if that is the reason. */
   readonly owner?: string | undefined;
+  /** The later edits that keep a change from being undone, if they are the reason; one for each author. */
+  readonly edits?: readonly LaterEdit[];
   /** The API's original error, with a JSON pointer relative to the write. */
   readonly error?: { readonly pointer: string; readonly detail: string };
 }

@@ -1,6 +1,8 @@
 import { canonical } from '../../lib/json/canonical.ts';
+import { isObject } from '../../lib/json/value.ts';
 import type { Plan } from '../types.ts';
 import { type Conflict, mergePlans } from './merge.ts';
+import { escapeStep } from './tree.ts';
 
 /** The plan after a change is undone, or why later changes prevent the undo. */
 export type Reversed =
@@ -30,6 +32,14 @@ export function reverseChange(
   const { plan, conflicts } = mergePlans(after, before, present);
   if (conflicts.length === 0) return { plan };
   return { reason: 'Later revisions have changed the same values; `errors` lists them.', conflicts };
+}
+
+/** Returns what the other side of a conflict has changed. For a price, those are its properties that differ. */
+export function listTheirChanges({ path, base: from, theirs: to }: Conflict) {
+  if (!isObject(from) || !isObject(to)) return [{ path, from, to }];
+  return [...new Set([...Object.keys(from), ...Object.keys(to)])]
+    .filter((name) => canonical(from[name] ?? null) !== canonical(to[name] ?? null))
+    .map((name) => ({ path: `${path}/${escapeStep(name)}`, from: from[name], to: to[name] }));
 }
 
 export const describeValues = ({ base, theirs }: Conflict): string =>

@@ -1,4 +1,5 @@
 /** Prepares the transaction of each of the sheet's buttons. It is undefined if the user declines. */
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
 import { singlePlanUndo } from '../../../src/client/change-sets/names.ts';
 import { tree } from '../../../src/es/generated/tree.ts';
 import { count } from '../../../src/lib/count.ts';
@@ -10,7 +11,7 @@ import type { Edit } from './edits.ts';
 import { applyJson, type JsonDraft, settleJson } from './json/draft.ts';
 import { namePlan } from './new-plan.ts';
 import type { Written } from './saves.ts';
-import { findOwnOrg, readChanges, readPlans } from './store.ts';
+import { findOwnOrg, findWhoChanged, readChanges, readPlans } from './store.ts';
 import { previewUndo, type Stored, type Transaction, toSaveWrites } from './writes.ts';
 
 type Prepared = Transaction | undefined;
@@ -84,7 +85,9 @@ export async function prepareDelete(stored: readonly Stored[]): Promise<Prepared
 
 export async function prepareUndo(stored: readonly Stored[], written: readonly Written[]): Promise<Prepared> {
   const plans = stored.map(({ plan }) => plan);
-  const changes = (await readChanges(written)).map((change) => previewUndo(change, plans));
+  const changes: PlanChange[] = [];
+  for (const change of await readChanges(written))
+    changes.push(await previewUndo(change, plans, findWhoChanged));
   if (!(await confirmCredits('Undo this change?', changes))) return undefined;
   return {
     reason: singlePlanUndo + namePlan(plans[0] ?? changes[0]?.after),

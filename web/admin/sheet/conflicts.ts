@@ -1,4 +1,5 @@
 /** Edits of values that somebody else has also changed, and how the user decides them. */
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { type Draft, type Edit, isIn, mergeSlots, putBack, readParts } from './edits.ts';
 import { isSame, readSlot, type Slot } from './field.ts';
@@ -28,6 +29,12 @@ export function findConflicts(current: Plan, edits: readonly Edit[]): Conflict[]
       );
       return slot === undefined ? [] : { ...edit, theirs, slot };
     });
+}
+
+/** Whether a save has changed the value that a conflict is about. */
+export function changesCell({ before, after }: PlanChange, { field, slot }: Conflict): boolean {
+  const read = (plan: Plan | undefined) => plan && [readSlot(slot, field.read(plan)), readParts(field, plan)];
+  return JSON.stringify(read(before)) !== JSON.stringify(read(after));
 }
 
 /** Resolves a conflict: either the edit replaces the other person's value, or its whole row of that column is reverted. */

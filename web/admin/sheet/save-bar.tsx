@@ -3,8 +3,9 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { mayMoveBenchmark } from '../../../insurance/rules/checks/credit-effect.ts';
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
+import { Author } from './author.tsx';
 import { listVariants } from './columns.ts';
-import { type Conflict, settle } from './conflicts.ts';
+import { type Conflict, changesCell, settle } from './conflicts.ts';
 import { confirmCredits, mayBeQuoted, useCreditEffect } from './credits.ts';
 import type { Editor } from './editor.ts';
 import { emptyDraft, isDirty, nameCell } from './edits.ts';
@@ -52,9 +53,8 @@ export function SaveBar(props: {
   const conflicts = isLocked ? [] : editor.conflicts;
   const effect = useCreditEffect(changes);
   const showsEffect = edits.some(({ field }) => isRateField(field)) || changes.some(mayMoveBenchmark);
-  const toCorrect = typos[0]
-    ? `“${nameCell(typos[0])}”`
-    : jsonOutcome?.mistake && `line ${jsonOutcome.mistake.line}`;
+  const [typo] = typos;
+  const toCorrect = typo ? `“${nameCell(typo)}”` : jsonOutcome?.mistake && `line ${jsonOutcome.mistake.line}`;
   const maySave = !isLocked && !toCorrect && conflicts.length === 0 && !jsonOutcome?.conflicts.length;
   const form = useSaveKey();
   const save = (reason: string) =>
@@ -97,6 +97,7 @@ export function SaveBar(props: {
           onSubmit={(event) => {
             event.preventDefault();
             if (maySave) void save(`${new FormData(event.currentTarget).get('reason')}`.trim());
+            else if (typo) editor.show(typo);
           }}
         >
           <p>
@@ -106,8 +107,13 @@ export function SaveBar(props: {
             </b>
             <small>
               {toCorrect
-                ? `Correct ${toCorrect} first.`
+                ? `Correct ${toCorrect} first. `
                 : mayBeQuoted(editor.edited) && 'Quotes use them as soon as you save.'}
+              {typo && (
+                <button type="button" class="link" onClick={() => editor.show(typo)}>
+                  Go to the cell
+                </button>
+              )}
             </small>
           </p>
           <input
@@ -155,10 +161,13 @@ function Conflicts(props: {
         return (
           <div key={key} class="row report failed">
             <p role="alert">
-              Someone else {theirs === undefined ? 'removed' : 'changed'} <b>{nameCell(first)}</b>
+              <Author objectId={first.objectId} isSought={(change) => changesCell(change, first)} />{' '}
+              {theirs === undefined ? 'removed' : 'changed'} <b>{nameCell(first)}</b>
               {variants && ` (${variants})`}
-              {theirs !== undefined && theirs !== from && ` to ${format.show(theirs)}`} while you were
-              editing. Yours is {showValue(format, to)}. Nothing is saved yet.
+              {theirs !== undefined &&
+                theirs !== from &&
+                `${from === undefined ? '' : ` from ${format.show(from)}`} to ${format.show(theirs)}`}{' '}
+              while you were editing. Yours is {showValue(format, to)}. Nothing is saved yet.
               {first.slot && ' Your choice applies to all your changes in this area.'}
             </p>
             <button type="button" onClick={() => props.onSettle(own, false)}>

@@ -30,18 +30,26 @@ test('a copay that is kept for a service that somebody removed fails, rather tha
   expect(() => toSaveWrites(stored, [{ ...kept, from: undefined }])).toThrow('no longer has');
 });
 
-test('an undo keeps later changes, and names one that contradicts it', () => {
-  const saved = edit(silver, { Deductible: '1' });
+test('an undo keeps later changes, and names one that contradicts it, with its author', async () => {
+  const saved = edit(silver, { 'Specialist visit': '1' });
   const change = { before: silver[1], after: saved[1] };
-  expect(previewUndo(change, edit(saved, { Name: 'Later' })).after).toEqual(
+  expect((await previewUndo(change, edit(saved, { Name: 'Later' }))).after).toEqual(
     edit(silver, { Name: 'Later' })[1],
   );
-  expect(() => previewUndo(change, edit(saved, { Deductible: '2' }))).toThrow('Deductible: $1 → $2');
+  const later = edit(saved, { 'Specialist visit': '2' });
+  const saves = [
+    { author: 'Alice', before: later[1], after: edit(later, { Name: 'Later' })[1] },
+    { author: 'Bob', before: saved[1], after: later[1] },
+  ];
+  const findWhoChanged = async (_, isSought) => saves.find(isSought).author;
+  await expect(previewUndo(change, later, findWhoChanged)).rejects.toThrow(
+    'Bob has since changed Specialist Visit from $1 copay to $2 copay. Undo that first',
+  );
 });
 
-test('an undo does not offer to delete a new plan that has been edited', () => {
+test('an undo does not offer to delete a new plan that has been edited', async () => {
   const later = edit(silver, { Name: 'Later' });
-  expect(() => previewUndo({ after: silver[1] }, later)).toThrow('edited since it was created');
+  await expect(previewUndo({ after: silver[1] }, later)).rejects.toThrow('edited since it was created');
 });
 
 const problem = (status, code, errors = []) =>

@@ -1,8 +1,9 @@
 /** What the sheet's transactions contain, and what their answers mean. */
 import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
-import { describeRevisions, writeLine } from '../../../insurance/rules/document/describe.ts';
+import { describeEdit } from '../../../insurance/rules/document/describe.ts';
+import { touches } from '../../../src/client/change-sets/authors.ts';
 import { toWrite, type Write } from '../../../src/client/writes/transact.ts';
-import { reverseChange } from '../../../src/plan/document/reverse.ts';
+import { listTheirChanges, reverseChange } from '../../../src/plan/document/reverse.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { ProblemError } from '../../problem.ts';
 import { nameVariant } from './columns.ts';
@@ -41,18 +42,23 @@ export function toSaveWrites(stored: readonly Stored[], edits: readonly Edit[]):
   });
 }
 
-/** Returns what undoing an earlier change would do to the present variants. Throws if a later one contradicts it. */
-export function previewUndo({ before, after }: PlanChange, plans: readonly Plan[]): PlanChange {
+/** Returns what undoing an earlier change would do to the present variants. Rejects if a later one contradicts it. */
+export async function previewUndo(
+  { before, after }: PlanChange,
+  plans: readonly Plan[],
+  findWhoChanged: (
+    objectId: string,
+    isSought: (change: PlanChange) => boolean,
+  ) => Promise<string | undefined>,
+): Promise<PlanChange> {
   const current = plans.find(({ objectId }) => objectId === (before ?? after)?.objectId);
   const reversed = reverseChange(before, after, current);
   if ('plan' in reversed) return { before: current, after: reversed.plan };
   const { reason, conflicts } = reversed;
   if (conflicts === undefined || current === undefined) throw new Error(reason);
-  const later = conflicts.slice(0, 3).map(({ path, base, theirs }) => ({ path, from: base, to: theirs }));
-  const lines = describeRevisions(current, [later]).flat().slice(0, 3).map(writeLine);
-  throw new Error(
-    `The same values were changed again later (${lines.join('; ')}). Undo that first, or edit them.`,
-  );
+  const changes = conflicts.flatMap(listTheirChanges);
+  const author = await findWhoChanged(current.objectId, (each) => touches(each, changes[0]?.path ?? ''));
+  throw new Error(`${describeEdit(author, current, changes)} Undo that first, or edit the plan.`);
 }
 
 export const hasProblem = (error: unknown, code: string): boolean =>

@@ -1,4 +1,6 @@
+import { touches } from '../../../../src/client/change-sets/authors.ts';
 import { Long } from '../../../ui/long.tsx';
+import { Author } from '../author.tsx';
 import type { Editor } from '../editor.ts';
 import { settleJson } from './draft.ts';
 
@@ -13,11 +15,13 @@ export function JsonConflicts({ editor }: { readonly editor: Editor }) {
   return (
     <div class="row report failed">
       <div role="alert">
-        Someone else changed the same values while you were editing. Nothing is saved yet.
+        The same values were changed while you were editing. Nothing is saved yet.
         <Long of={jsonOutcome.conflicts}>
           {({ path, mine, theirs }) => (
             <p key={path}>
-              <b>{path}</b>: theirs is {show(theirs)}, and yours is {show(mine)}.
+              <b>{path}</b>:{' '}
+              <Author key={show(theirs)} objectId={json.objectId} isSought={(each) => touches(each, path)} />{' '}
+              has {show(theirs)}, and yours is {show(mine)}.
             </p>
           )}
         </Long>
