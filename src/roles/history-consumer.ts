@@ -1,5 +1,6 @@
 import type { Config } from '../config.ts';
 import { consumeHistory } from '../consumers/history/consume-history.ts';
+import { reportPresence } from '../consumers/history/report-presence.ts';
 import { ensureHistory } from '../es/history-index.ts';
 import { watchLosses } from '../maintenance/losses/watch.ts';
 import { openBlocking, untilReady } from '../store/connection.ts';
@@ -21,7 +22,11 @@ function historyConsumer(deps: ConsumerDeps): Consumer {
       const blocking = openBlocking(deps, deps.logger);
       // A failure to connect is ignored here, because `consumeHistory` reports it and retries.
       await untilReady(blocking, connectMs).catch(() => {});
-      await Promise.all([consumeHistory({ ...deps, blocking }, signal), watchLosses(deps, signal)]);
+      await Promise.all([
+        consumeHistory({ ...deps, blocking }, signal),
+        watchLosses(deps, signal),
+        reportPresence(deps.store, signal),
+      ]);
     },
   };
 }

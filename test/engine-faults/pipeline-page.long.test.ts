@@ -56,7 +56,7 @@ test.each([
   ['The relay is not announcing changes', ['relay']],
   ['RabbitMQ is unavailable', ['rabbitmq']],
   ['No search consumer is connected', ['search-consumer-1', 'search-consumer-2']],
-  ['The history consumer is not storing revisions', ['history-consumer']],
+  ['No history consumer is running', ['history-consumer']],
 ])('says "%s" while %j are stopped, and recovers', expectStopped);
 
 testWithOwnNodes('says that Elasticsearch is down while all nodes are stopped, and recovers', () =>

@@ -75,8 +75,11 @@ export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, co
 
 /** `GET /v1/pipeline/consumers` */
 export const getConsumers: Handlers<Context>['getConsumers'] = async (_request, { store }) => {
-  const counted = await readConsumers(store);
-  const body = counted === undefined ? {} : { search: counted.search, observedAt: toTime(counted.seenMs) };
+  const { counted, historySeenMs } = await readConsumers(store);
+  const body = {
+    ...(counted !== undefined && { search: counted.search, observedAt: toTime(counted.seenMs) }),
+    ...(historySeenMs !== undefined && { historySeenAt: toTime(historySeenMs) }),
+  };
   return { status: 200, headers: {}, body };
 };
 

@@ -1016,8 +1016,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Count the search consumers
-         * @description Shows how many search consumers are connected to the message broker. A relay counts them every few seconds.
+         * Check the consumers
+         * @description Shows how many search consumers are connected to the message broker, and when a history consumer last reported. Both are updated every few seconds.
          */
         get: operations["getConsumers"];
         put?: never;
@@ -3614,7 +3614,7 @@ export interface components {
          *     ]
          */
         Marks: string[];
-        /** @description Empty until a relay has counted them. */
+        /** @description `search` and `observedAt` are absent until a relay has counted the search consumers. */
         Consumers: {
             /**
              * Format: int64
@@ -3626,6 +3626,11 @@ export interface components {
              * @description When they were counted.
              */
             observedAt?: string;
+            /**
+             * Format: date-time
+             * @description When a history consumer last reported that it is running, as each does every five seconds. Absent until the first report.
+             */
+            historySeenAt?: string;
         };
         Pipeline: {
             /** Format: date-time */

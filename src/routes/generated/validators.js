@@ -3711,8 +3711,8 @@ function validate2319(data, { instancePath = "", parentData, parentDataProperty,
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "search" || key0 === "observedAt")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["search", "observedAt"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "search" || key0 === "observedAt" || key0 === "historySeenAt")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["search", "observedAt", "historySeenAt"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.search !== undefined && func5.call(data, "search")) {
@@ -3734,6 +3734,16 @@ function validate2319(data, { instancePath = "", parentData, parentDataProperty,
         }
       } else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/observedAt", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.historySeenAt !== undefined && func5.call(data, "historySeenAt")) {
+      let data2 = data.historySeenAt;
+      if (typeof data2 === "string") {
+        if (!formats4.validate(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/historySeenAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/historySeenAt", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
     }
   } else {

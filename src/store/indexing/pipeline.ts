@@ -66,10 +66,22 @@ export async function writeConsumers(store: Store, search: number): Promise<void
   await setNotes(store, 'gauges:consumers', { search, observedAt: redisNowMs(store) });
 }
 
-/** Reads the number of search consumers; undefined before the first count. Throws `Failure('unavailable')`. */
+/** Records that a history consumer is running. It has no queue, so RabbitMQ cannot count it. */
+export async function noteHistoryConsumer(store: Store): Promise<void> {
+  await setNotes(store, 'gauges:consumers', { historySeenAt: redisNowMs(store) });
+}
+
+/**
+ * Reads the last count of the search consumers, and when a history consumer last reported. Each is undefined before the
+ * first time. Throws `Failure('unavailable')`.
+ */
 export async function readConsumers({ redis, names }: Store) {
-  const { search, observedAt } = await mapRedisErrors(redis.hgetall(names.key('gauges:consumers')));
-  return search === undefined ? undefined : { search: Number(search), seenMs: Number(observedAt) };
+  const noted = await mapRedisErrors(redis.hgetall(names.key('gauges:consumers')));
+  const { search, observedAt, historySeenAt } = noted;
+  return {
+    counted: search === undefined ? undefined : { search: Number(search), seenMs: Number(observedAt) },
+    historySeenMs: historySeenAt === undefined ? undefined : Number(historySeenAt),
+  };
 }
 
 /** Returns access to the record of queues that have lost their messages, for the processes that declare queues. */

@@ -88,7 +88,15 @@ test.each<[string, Changes]>([
   ['Requests to Elasticsearch fail', paused('search-consumer.bulk', 'connect ECONNREFUSED 10.0.0.1:9200')],
   ['Requests to RabbitMQ fail', paused('search-consumer', 'the broker is unreachable')],
   ['A search consumer is paused', paused('search-consumer', 'an error without a known cause')],
-  ['No search consumer is connected', { consumers: { search: 0, observedAt: at(-4) } }],
+  [
+    'No search consumer is connected',
+    { consumers: { search: 0, observedAt: at(-4), historySeenAt: at(-4) } },
+  ],
+  [
+    'No history consumer is running',
+    { consumers: { search: 2, observedAt: at(-4), historySeenAt: at(-13) } },
+  ],
+  ['No history consumer is running', { consumers: { search: 2, observedAt: at(-4) } }],
   ['Elasticsearch blocks writes', paused('history-consumer', 'cluster_block_exception')],
   ['No relay has reported for 45 s', { broker: toBroker(-45) }],
   ['Elasticsearch has rejected 1 change', { search: { pending: 0, failed: 1 } }],

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { count } from '../../../src/lib/count.ts';
 import type { components } from '../../../src/routes/generated/types.ts';
 import { client, take, toReason, useLoaded } from '../../api.ts';
@@ -10,6 +10,8 @@ type Letter = components['schemas']['DeadLetterSummary'];
 
 /** Each returns what has happened, in words. */
 type Action = () => Promise<string>;
+
+type Run = (click: MouseEvent, action: Action) => void;
 
 const limit = 50;
 
@@ -45,8 +47,13 @@ export function DeadLetters({ total }: { readonly total: number | undefined }) {
   const [actions, setActions] = useState(0);
   const [outcome, setOutcome] = useState('');
   const { value, error } = useLoaded(list, `${actions}`, refreshMs);
-  const run = async (action: Action) => {
+  const status = useRef<HTMLElement>(null);
+  const run: Run = async ({ detail }, action) => {
+    // The second half of a double click would find the letter gone, or hit the next one.
+    if (detail > 1) return;
     setOutcome(await action().catch(toReason));
+    // The button that has the focus goes with its row.
+    status.current?.focus({ preventScroll: true });
     setActions((done) => done + 1);
   };
   const letters = error === undefined ? value?.items : undefined;
@@ -57,11 +64,11 @@ export function DeadLetters({ total }: { readonly total: number | undefined }) {
       <div class="toolbar">
         <h2>{title}</h2>
         <small>{error === undefined ? text : `Unknown. ${error}`}</small>
-        <small role="status" class="push">
+        <small role="status" class="push" ref={status} tabIndex={-1}>
           {outcome}
         </small>
         {letters !== undefined && letters.length > 0 && (
-          <button type="button" onClick={() => run(redriveAll)}>
+          <button type="button" onClick={(click) => run(click, redriveAll)}>
             Redrive all
           </button>
         )}
@@ -82,7 +89,7 @@ function describe(letters: readonly Letter[] | undefined, hasMore: boolean, tota
   return [all, `These are the oldest ${letters.length}. ${remedy}`];
 }
 
-function LetterTable(props: { readonly letters: readonly Letter[]; readonly run: (action: Action) => void }) {
+function LetterTable(props: { readonly letters: readonly Letter[]; readonly run: Run }) {
   return (
     <div class="scroller">
       <table>
@@ -112,7 +119,7 @@ function LetterTable(props: { readonly letters: readonly Letter[]; readonly run:
   );
 }
 
-function LetterRow({ letter, run }: { readonly letter: Letter; readonly run: (action: Action) => void }) {
+function LetterRow({ letter, run }: { readonly letter: Letter; readonly run: Run }) {
   const { objectId, _org, queue, reason, attempts, lastAt } = letter;
   return (
     <tr>
@@ -134,11 +141,15 @@ function LetterRow({ letter, run }: { readonly letter: Letter; readonly run: (ac
       <td class="number soft">{toTime(lastAt)}</td>
       <td class="number">
         {objectId !== undefined && (
-          <button type="button" class="plain" onClick={() => run(() => redrive(letter))}>
+          <button type="button" class="plain" onClick={(click) => run(click, () => redrive(letter))}>
             Redrive
           </button>
         )}{' '}
-        <button type="button" class="plain" onClick={() => confirmDrop(letter) && run(() => drop(letter))}>
+        <button
+          type="button"
+          class="plain"
+          onClick={(click) => confirmDrop(letter) && run(click, () => drop(letter))}
+        >
           Drop
         </button>
       </td>

@@ -2,7 +2,13 @@
 
 import { toClock, toDuration } from './amounts.ts';
 import { findCause } from './causes.ts';
-import { countConsumers, type Figures, type Pipeline, toBrokerAgeMs } from './reading.ts';
+import {
+  countConsumers,
+  type Figures,
+  lacksHistoryConsumer,
+  type Pipeline,
+  toBrokerAgeMs,
+} from './reading.ts';
 import { butSaved, type Stage, type Trouble } from './trouble.ts';
 
 /** Normal indexing takes a second, and the history gathers revisions for five. */
@@ -72,7 +78,8 @@ const workers: readonly Worker[] = [
     paused: 'A history consumer is paused',
     stalled: 'The history consumer is not storing revisions',
     behind: 'The history',
-    effect: 'Redis keeps the revisions meanwhile. Writes stop if its stream of recent changes fills up.',
+    effect:
+      'Activity lacks the latest changes, and Undo must wait. Redis keeps them meanwhile. Writes stop if its stream of recent changes fills up.',
     ifStalled: 'Check that a history consumer is running. If one is, check the load on Elasticsearch.',
     ifBehind: 'This is normal during a large import. If it lasts, check the load on Elasticsearch.',
   },
@@ -106,6 +113,10 @@ function findPause(pipeline: Pipeline, { stage, paused, effect }: Worker): Troub
 }
 
 function findAbsence(pipeline: Pipeline, { stage, effect }: Worker): Trouble | undefined {
+  if (stage === 'history' && lacksHistoryConsumer(pipeline)) {
+    const remedy = 'Start a history consumer. If one is running, check its log.';
+    return { stage, title: butSaved('No history consumer is running'), effect, remedy };
+  }
   if (stage !== 'consumers' || countConsumers(pipeline) !== 0) return undefined;
   const remedy = 'Start a search consumer. If one is running, check its connection to RabbitMQ.';
   return { stage, title: butSaved('No search consumer is connected'), effect, remedy };

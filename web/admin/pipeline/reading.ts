@@ -58,5 +58,13 @@ export const countConsumers = ({ consumers, observedAt }: Pipeline): number | un
     ? consumers.search
     : undefined;
 
+/** Whether no history consumer has reported lately. False if that is unknown. */
+export function lacksHistoryConsumer({ consumers, observedAt }: Pipeline): boolean {
+  if (consumers === undefined) return false;
+  return (
+    consumers.historySeenAt === undefined || toMsBetween(consumers.historySeenAt, observedAt) > oldAfterMs
+  );
+}
+
 /** Whether a node that is not up may only be overloaded. */
 export const isSilent = ({ reason }: SearchNode): boolean => reason === 'Request timed out';
