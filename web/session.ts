@@ -1,7 +1,7 @@
-/** Who is signed in. Tokens stay in the storage of this tab. Shoppers never load `sign-in/`, which obtains them. */
+/** Who is signed in. Tokens stay in the storage of each tab. Shoppers never load `sign-in/`, which obtains them. */
 
 import type { Me } from './me.ts';
-import { hasInsurance, site } from './site.ts';
+import { hasInsurance, site, toStorageName } from './site.ts';
 import type { Visitor } from './views.ts';
 
 /** Whether the operator lets anybody read plans. */
@@ -58,8 +58,32 @@ export const signInAsOperator = async (): Promise<void> => (await loadAccount())
 
 export const signOut = (): void => void loadAccount().then((loaded) => loaded.signOut());
 
-/** Takes the provider's answer if it has just sent the user back, and asks the API who is signed in. */
+export const signOutMarkName = toStorageName('signed-out');
+
+/** Changes with each sign-out in this browser. See `sign-in/sign-outs.ts`. */
+export const readSignOutMark = (): string => localStorage.getItem(signOutMarkName) ?? '';
+
+/** Begins the names of the locks in `sign-in/shown-grants.ts`. A sign-out thus hides all grants at once. */
+export const toShownPrefix = (): string => `${toStorageName('grant')} ${readSignOutMark()} `;
+
+/** Returns the rest of those names. There are none unless a tab is signed in. */
+export async function listShownNames(): Promise<string[]> {
+  // A browser that denies a site its storage also denies it locks.
+  const { held = [] } = isSecureContext
+    ? await navigator.locks.query().catch((): LockManagerSnapshot => ({}))
+    : {};
+  return held.flatMap(({ name }) =>
+    name?.startsWith(toShownPrefix()) ? name.slice(toShownPrefix().length) : [],
+  );
+}
+
+/**
+ * Takes the provider's answer if it has just sent the user back, or else the sign-in of this tab or another open one.
+ * Then asks the API who is signed in.
+ */
 export async function finishSignIn(): Promise<void> {
-  const isAnswer = !(isPublished || isFramed) && /[?#&](code|id_token|error)=/.test(location.href);
-  if (isAnswer || readToken() !== null) await (await loadAccount()).open(isAnswer);
+  if (isPublished || isFramed) return;
+  const isAnswer = /[?#&](code|id_token|error)=/.test(location.href);
+  if (isAnswer || readToken() !== null || (await listShownNames()).length > 0)
+    await (await loadAccount()).open(isAnswer);
 }

@@ -118,7 +118,8 @@ test.each([
 });
 
 test("the browser's language chooses Spanish", async () => {
-  // The other tab is signed in, so it would open Plans.
+  // While a tab is signed in, a new one opens Plans.
+  await page.goto('about:blank');
   await using tab = await browser.context.newPage();
   await tab.addInitScript("Object.defineProperty(navigator, 'languages', { value: ['fr', 'es-MX', 'en'] })");
   await tab.goto(`${url}/explore`);

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { readEnd } from '../support/command.ts';
-import { openWorkplace, press, saveCopay } from './people.ts';
+import { openWorkplace, saveCopay } from './people.ts';
 
 const { realm, planbase, browser, start, logIn, asJob, newPlan, storePlan, signIn } = await openWorkplace({
   accessTokenLifespan: 30,
@@ -21,7 +21,6 @@ test('with tokens of 30 seconds, tabs and commands work for three minutes withou
   ]);
   const separate = await browser.context.newPage();
   await separate.goto(plans[2].sheet);
-  await press(separate, 'Sign in');
   const printed = await logIn(async () => {});
   const commands = [start('import', '-'), start('import', '-')];
   const ends = Promise.all(commands.map(readEnd));
