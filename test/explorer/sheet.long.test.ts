@@ -36,10 +36,12 @@ const readCopays = async (code: string) =>
   (await readVariants()).map(({ benefits }) => benefits.find((each) => each.code === code).copay);
 const original = await readVariants();
 
+/** A second tab gets its sign-in from the first. */
 async function openPage(): Promise<Page> {
+  const isFirst = browser.context.pages().every((each) => !each.url().startsWith(api));
   const opened = await browser.context.newPage();
   await opened.goto(`${api}/explore#view=sheet&plan=${toId('06')}`);
-  await signIn(opened, org);
+  if (isFirst) await signIn(opened, org);
   await opened.getByText('7 variants').first().waitFor();
   return opened;
 }
@@ -111,7 +113,9 @@ test('a copay changes in all variants with one Save, by keyboard, and one Undo r
   await page.getByLabel('Reason').fill('Corrección');
   await save('Saved: 6 variants.');
   expect(await readCopays('specialist')).toEqual([70, 70, 0, 70, 60, 20, 7]);
-  await history.getByText(/^Specialist visit: \$\d+ → \$70, in 3 variants$/).waitFor();
+  await history
+    .getByText(/^Specialist visit: \$\d+, no deductible → \$70, no deductible, in 3 variants$/)
+    .waitFor();
   await history.getByText(': Corrección').waitFor();
   await undoLatest();
   expect(await readVariants()).toEqual(original);
@@ -200,7 +204,7 @@ test("two people's edits of different cells both survive, and edits of the same 
   expect([(await readCopays('specialist'))[1], (await readCopays('primary-care'))[1]]).toEqual([91, 41]);
 
   await cell('Specialist visit, Silver (', other).fill('$92');
-  await save('to $91 while you were editing', other);
+  await save('to $91, no deductible while you were editing', other);
   expect((await readCopays('specialist'))[1]).toBe(91);
   await button('Keep mine', other).click();
   await save('Saved: 3 variants.', other);
@@ -209,7 +213,7 @@ test("two people's edits of different cells both survive, and edits of the same 
 
   await button('Undo').click();
   await bar()
-    .getByText(/Not undone.*\$91 copay → \$92 copay/)
+    .getByText(/Not undone.*from \$91 copay to \$92 copay/)
     .waitFor();
 });
 

@@ -106,7 +106,7 @@ function combinePrices(cells: readonly Cell[], notation: Notation): Cell | undef
   const prices = cells.map((cell) => readCell(cell, readCatalogPrice, notation).value);
   if (!prices.every((price) => price !== undefined)) return undefined;
   if (new Set(prices.map(({ covered }) => covered)).size > 1) return undefined;
-  const texts = new Set(prices.map(writeCatalogPrice));
+  const texts = new Set(prices.map((price) => writeCatalogPrice(price)));
   if (texts.size > 1) texts.delete('Covered');
   return toPriceCell([...texts].join(' and '), cells);
 }

@@ -141,14 +141,6 @@ function combine(parts: readonly Part[]): Price | undefined {
   };
 }
 
-/** A new amount keeps the former terms that its text does not mention. Words such as "No charge" are a whole price. */
-export function keepTerms(price: Price, text: string, former: Price = {}): Price {
-  if (!/\d/.test(text)) return price;
-  const { deductibleApplies, per } = former;
-  const keepsUnit = per !== undefined && Boolean(price.copay);
-  return { ...(deductibleApplies && { deductibleApplies }), ...(keepsUnit && { per }), ...price };
-}
-
 /**
  * Returns the price that the two cells of a tier state; undefined if they state none. If a cell is unreadable, calls
  * `unreadable` and returns only the text.

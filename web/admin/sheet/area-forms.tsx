@@ -9,6 +9,7 @@ import { Field } from '../../ui/field.tsx';
 import { Loaded } from '../../ui/parts.tsx';
 import { type Column, groupAlike } from './columns.ts';
 import { stateField } from './detail-fields.ts';
+import { askAbout } from './doubts.ts';
 import { type Editor, toCell } from './editor.ts';
 import { setCell } from './edits.ts';
 import { Form, TextField } from './form.tsx';
@@ -38,6 +39,8 @@ function CountyField(props: { readonly name: string; readonly label: string; rea
 }
 
 function readOptionalDay(text: string): string | undefined {
+  const question = askAbout(text, 'date');
+  if (question !== undefined) throw new Error(question);
   const day = readDay(text);
   if (text !== '' && day === undefined)
     throw new Error(`“${text}” is not a date. Enter one such as 2027-04-01.`);

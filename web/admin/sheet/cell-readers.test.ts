@@ -38,8 +38,6 @@ const strictTable = {
 };
 const singleComma = { because: 'only a whole file can show that it has decimal commas' };
 
-const showsDay = (value: string) => ({ value, because: 'the cell shows the day at once' });
-
 const cases: readonly Case[] = [
   { kind: 'amount', cell: '$1,500', value: 1500 },
   { kind: 'amount', cell: '1.500', says: 'may be 1500 or 1.5' },
@@ -109,17 +107,22 @@ const cases: readonly Case[] = [
   { kind: 'price', cell: '~$20 copay~', says: 'is struck out' },
 
   { kind: 'date', cell: '4/1/27', value: '2027-04-01' },
-  { kind: 'date', cell: '7/1/98', says: 'would be a day in 2098', editor: showsDay('2098-07-01') },
-  { kind: 'date', cell: '1-Jul-98', says: 'would be a day in 2098', editor: showsDay('2098-07-01') },
+  { kind: 'date', cell: '7/1/98', says: 'would be a day in 2098' },
+  { kind: 'date', cell: '1-Jul-98', says: 'would be a day in 2098' },
   { kind: 'date', cell: '7/1/2098', value: '2098-07-01' },
   {
     kind: 'date',
     cell: '4.1.2027',
     beside: ['12/31/2027'],
     says: 'may mean 2027-04-01',
-    editor: showsDay('2027-01-04'),
   },
-  { kind: 'date', cell: '4.1.2027', beside: ['31.12.2027'], value: '2027-01-04' },
+  {
+    kind: 'date',
+    cell: '4.1.2027',
+    beside: ['31.12.2027'],
+    value: '2027-01-04',
+    editor: { because: 'only a whole file can show that the day is first' },
+  },
   { kind: 'date', cell: '2027-12-31T23:59:59Z', value: '2027-12-31' },
 
   { kind: 'name', cell: 'Gold 500^1^', value: 'Gold 5001' },

@@ -58,12 +58,18 @@ function useTyping({ plans, draft, change, isReadOnly }: Editor, cell: Cell) {
   return { typed: typing?.text, pasteError, handlers };
 }
 
-function Value({ text }: { readonly text: string }) {
-  const [, amount = text, rest] = /^(.+?)(,? (?:after|then|no) deductible)$/.exec(text) ?? [];
+function splitTerm(text: string): readonly [amount: string, term: string | undefined] {
+  const [, amount = text, term] = /^(.+?)(,? (?:after|then|no) deductible)$/.exec(text) ?? [];
+  return [amount, term];
+}
+
+/** @param props.next the value that replaces it. A deductible term that stays is shown only there. */
+function Value({ text, next = '' }: { readonly text: string; readonly next?: string }) {
+  const [amount, term] = splitTerm(text);
   return (
     <>
       {amount}
-      {rest && <small>{rest}</small>}
+      {term !== splitTerm(next)[1] && <small>{term}</small>}
     </>
   );
 }
@@ -120,7 +126,7 @@ export function CellInput(props: {
         <span aria-hidden="true">
           {was !== undefined && (
             <del>
-              <Value text={was} />
+              <Value text={was} next={text} />
             </del>
           )}{' '}
           {edit || typo ? (

@@ -7,8 +7,9 @@ import { present } from '../../../insurance/rules/document/make.ts';
 import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
 import { readAmount } from '../../../insurance/sheets/cells.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
-import { type Field, type Reading, toParse, uniqueFields, withProperty } from './field.ts';
-import { askAboutFraction, parseCellPrice, showPrice, toCellPrice } from './price-cell.ts';
+import { withDoubts } from './doubts.ts';
+import { type Field, toParse, uniqueFields, withProperty } from './field.ts';
+import { parseCellPrice, showPrice, toCellPrice } from './price-cell.ts';
 
 export interface CostField<Value = unknown> extends Field<Value> {
   /** Whether it is shown only on request. */
@@ -28,12 +29,7 @@ export const readDollars = (text: string): number | undefined =>
 const parseDollars = (isRequired: boolean) =>
   toParse(readDollars, 'Enter an amount, such as $1,500.', isRequired);
 
-const parseCopay =
-  (isRequired: boolean) =>
-  (text: string): Reading<number> => {
-    const question = askAboutFraction(text);
-    return question === undefined ? parseDollars(isRequired)(text) : { error: question };
-  };
+const parseCopay = (isRequired: boolean) => withDoubts('copay', parseDollars(isRequired));
 
 const amountNames = {
   deductible: 'Deductible',

@@ -1,8 +1,8 @@
 import type { Price } from '../../../insurance/rules/care/cost-sharing.ts';
 
 const choices = [
-  ['first', 'After deductible'],
-  ['no', 'No deductible'],
+  ['first', 'Applies'],
+  ['no', 'Does not apply'],
 ] as const;
 
 /** Stands below a price that does not say whether the deductible applies. */
@@ -16,15 +16,16 @@ export function DeductibleChoice(props: {
   const { label, mentionsQuotes, onChoose } = props;
   return (
     <small class="choice">
-      Deductible not stated{mentionsQuotes && ', so quotes cannot use this price'}.{' '}
+      <span>Deductible not stated{mentionsQuotes && ', so quotes cannot use this price'}.</span>
       {onChoose &&
         choices.map(([term, text]) => (
-          // Tab goes from cell to cell. With a keyboard, people type the same words after the amount.
-          <button key={term} type="button" class="link" tabIndex={-1} onClick={() => onChoose(term)}>
+          // Tab goes from cell to cell. With a keyboard, people type the term after the amount.
+          <button key={term} type="button" tabIndex={-1} onClick={() => onChoose(term)}>
             {text}
             <span class="hide">: {label}</span>
           </button>
         ))}
+      {onChoose && <span class="hide">Or add “after deductible” or “no deductible” to the price.</span>}
     </small>
   );
 }

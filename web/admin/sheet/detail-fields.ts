@@ -3,6 +3,7 @@ import { toPercent } from '../../../insurance/rules/checks/finding.ts';
 import { readAddress, readDay, readShare, readYesNo } from '../../../insurance/sheets/cells.ts';
 import { toState } from '../../../src/plan/states.ts';
 import type { Plan } from '../../../src/plan/types.ts';
+import { withDoubts } from './doubts.ts';
 import { type Field, toParse, withProperty } from './field.ts';
 
 type Parse = Field['parse'];
@@ -40,7 +41,7 @@ export function toEntryField(
 }
 
 const text = toParse(String, '');
-const day = toParse(readDay, 'Enter a date, such as 2027-01-01.');
+const day = withDoubts<unknown>('date', toParse(readDay, 'Enter a date, such as 2027-01-01.'));
 
 const oneOf = (names: readonly string[]) =>
   toParse(

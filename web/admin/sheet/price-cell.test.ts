@@ -39,8 +39,8 @@ test.each([
 });
 
 test.each([
-  ['$50', '0.2', 'Is this a copay of $0.20, or 20% coinsurance?'],
-  ['$50', '.2 after deductible', 'Is this a copay of $0.20, or 20% coinsurance?'],
+  ['$50', '0.2', 'would be a copay of $0.20, but may mean 20% coinsurance'],
+  ['$50', '0.2 after ded', 'would be a copay of $0.20, but may mean 20% coinsurance'],
   ['20%', '30', 'Enter 30% for coinsurance, or $30 for a copay.'],
   ['$5 and 20%', '30 after deductible', 'Enter 30% for coinsurance'],
   ['$50', '$70,50', 'Enter $25'],

@@ -5,12 +5,12 @@ import {
   readCatalogPrice,
   toUsualWords,
   writeCatalogPrice,
-  writePercent,
 } from '../../../insurance/plan-files/catalog/prices.ts';
 import { type Price, toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
 import { present } from '../../../insurance/rules/document/make.ts';
 import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
 import { american } from '../../../insurance/sheets/notation.ts';
+import { withDoubts } from './doubts.ts';
 import type { Reading } from './field.ts';
 
 /** Picks a benefit's price. Its filed text counts only if there is neither a copay nor coinsurance. */
@@ -29,18 +29,8 @@ export const showPrice = (price: Price): string =>
 export const lacksDeductibleTerm = (price: Price): boolean =>
   isPriced(price) && price.deductibleApplies === undefined;
 
-/** Returns the question that a text such as `0.2` raises where a copay is expected; undefined for other texts. */
-export function askAboutFraction(text: string): string | undefined {
-  const number = readBareNumber(toUsualWords(text), american)?.number ?? 0;
-  if (number <= 0 || number >= 1) return undefined;
-  const [dollars, percent] = [toMoney(number), writePercent(number)];
-  return `Is this a copay of ${dollars}, or ${percent} coinsurance? Enter it with $ or %.`;
-}
-
 /** @param shown the price that the text replaces */
-export function parseCellPrice(text: string, shown: Price = {}): Reading<Price> {
-  const question = askAboutFraction(text);
-  if (question !== undefined) return { error: question };
+function readCellPrice(text: string, shown: Price = {}): Reading<Price> {
   const bare = readBareNumber(toUsualWords(text), american)?.number;
   if (bare !== undefined && shown.coinsurance !== undefined)
     return { error: `Enter ${bare}% for coinsurance, or ${toMoney(bare)} for a copay.` };
@@ -49,6 +39,8 @@ export function parseCellPrice(text: string, shown: Price = {}): Reading<Price> 
     return { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' };
   return { value: isPriced(price) ? { ...findKeptTerms(price, text, shown), ...price } : price };
 }
+
+export const parseCellPrice = withDoubts('copay', readCellPrice);
 
 /** Only a whole file can show that `$70,50` has a decimal comma, and only a share has more than two decimals. */
 const mayBeTypo = (text: string): boolean =>

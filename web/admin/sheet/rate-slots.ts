@@ -21,7 +21,8 @@ export const showRate = (rate: number | undefined): string => toMoney(rate).repl
 
 /** Rounds to the cent, because a spreadsheet's formulas do not. */
 export function readRate(text: string): number | undefined {
-  const cents = toCents(readUnrounded(text) ?? 0);
+  // Elsewhere, the point in `412.345` might separate thousands. But no monthly rate is that high.
+  const cents = toCents(readUnrounded(text.replace(/^\$?\d{2,3}\.\d{3}$/, '$&0')) ?? 0);
   return cents > 0 ? fromCents(cents) : undefined;
 }
 
