@@ -26,7 +26,12 @@ const sheetApart: Bun.BunPlugin = {
   name: 'sheet-apart',
   setup({ onResolve, onLoad }) {
     const ending = '?sheet';
-    const apart = ['admin/sheet/', 'admin/files/columns/', 'admin/search/own-fields.ts'].map(at);
+    const apart = [
+      'admin/sheet/',
+      'admin/files/columns/',
+      'admin/search/own-fields.ts',
+      'admin/search/download.tsx',
+    ].map(at);
     onResolve({ filter: /^\.\.?\/.*\.(?:ts|json)$/ }, ({ path, importer }) => {
       const file = resolve(importer, '..', path);
       const isForSheet = apart.some((start) => importer.startsWith(start)) || importer.endsWith(ending);

@@ -121,25 +121,16 @@ describe.each([
     await page.getByText(`${org}:A1:2028`).waitFor();
   });
 
-  test('a workbook in which no plan fits is not saved, and gets one warning', async () => {
+  test('a layout in which no plan fits is not offered', async () => {
     const headers = { authorization: `Bearer ${await token({ org })}` };
     await until('the plans are listed', 60_000, async () => {
       const { items } = await (await fetch(`${url}/v1/plans`, { headers })).json();
       return items.length === 5;
     });
     await openFiles(url, org);
-    const saved: unknown[] = [];
-    page.once('download', (file) => saved.push(file));
-    await page.getByLabel('One row per benefit').check();
-    await page.getByRole('button', { name: /^Download 5/ }).click();
-    await page.getByRole('alert').getByText('Nothing was downloaded.').waitFor();
+    await page.getByRole('button', { name: /^Download 5/ }).waitFor();
+    expect(await page.getByLabel('One row per benefit').count()).toBe(0);
     await page.getByRole('link', { name: 'Choose others' }).click();
-    await press('Download: One row per benefit');
-    const warning = await page.getByRole('alert').textContent();
-    expect(warning).toMatch(/^Nothing was downloaded\. 5 plans do not fit .*One row per plan/);
-    expect(warning.match(/Alder|Birch/g)).toHaveLength(3);
-    if (insurance === 'on') await expectGoodView(page);
-    expect(saved).toEqual([]);
   });
 
   test('an edited download changes only that cell, and can be undone', async () => {

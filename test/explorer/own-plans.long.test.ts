@@ -61,6 +61,9 @@ test('Plans has the custom fields, the ID, the type, and the copay, and no empty
   ]);
   expect(await page.locator('.facets summary').allInnerTexts()).toEqual([
     'Type',
+    'Deductible',
+    'Out-of-pocket max',
+    'Copay',
     'More',
     'Your fields',
     'isFeatured',

@@ -84,6 +84,11 @@ export const parameters = {
   state: choice,
   attribute: choice,
   variant: choice,
+  deductibleMin: choice,
+  outOfPocketLimitMin: choice,
+  outOfPocketLimitMax: choice,
+  // The code of a service that was chosen from a list. The next two are one that was typed into the search box.
+  benefit: choice,
   service: choice,
   serviceName: choice,
   serviceCopayMax: choice,
@@ -91,6 +96,12 @@ export const parameters = {
   cursor: choice,
   field: choice,
   custom: choice,
+
+  // The filters of Activity.
+  person: choice,
+  changedPlan: choice,
+  from: choice,
+  to: choice,
 
   // Query: the body of a search.
   request: choice,

@@ -1,15 +1,14 @@
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import { hasCustom, withoutCustom } from '../../../src/plan/custom.ts';
+import { hasCustom } from '../../../src/plan/custom.ts';
 import { withoutLabel } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
-import { nameRates } from '../../rules/document/rate-periods.ts';
 import { toCsv } from '../../sheets/csv.ts';
 import type { SheetCell } from '../../sheets/sheet.ts';
 import { writeWorkbook } from '../../sheets/write-workbook.ts';
 import { knownColumns, requiredColumns, sortLike } from './columns.ts';
-import { type Cells, toFormerRows, toRows, toText } from './plan-rows.ts';
+import { findLoss } from './find-loss.ts';
+import { type Cells, toRows, toText } from './plan-rows.ts';
 import { premiumColumns, rateColumns, rateWords, toPremiumRows } from './premium-rows.ts';
-import { toTablePlan } from './table-plan.ts';
 
 /** A plan, and its revision at the time of the export. */
 export interface PlanAtRevision {
@@ -64,7 +63,7 @@ export class PlanTable {
     this.#org ??= plan._org;
     if (plan._org !== this.#org)
       return `it belongs to ${plan._org}. Export each organization to a separate file`;
-    const loss = findLoss(withoutCustom(plan));
+    const loss = findLoss(plan);
     if (loss !== undefined) return loss;
     this.#omitsCustom ||= hasCustom(withoutLabel(plan));
     for (const sheet of [this.#plans, this.#premiums]) {
@@ -117,37 +116,4 @@ export class PlanTable {
       yield rows.join('');
     }
   }
-}
-
-/**
- * Returns why an import of these rows would not give the plan again; undefined if it would. A price may be worded
- * differently: with another `text`, or as a copay of 0 instead of a coinsurance of 0.
- */
-function findLoss({ premiums = [], ...plan }: Plan): string | undefined {
-  const periods = premiums.map(nameRates);
-  const repeated = periods.find((name, at) => periods.indexOf(name) !== at);
-  if (repeated !== undefined) return `it has two premiums for ${repeated}`;
-  const unreadable: string[] = [];
-  const rows = toFormerRows(plan).map((row) => ({ ...row, place: { file: '', row: 1 } }));
-  const read = toTablePlan(rows, plan._org, ({ column }) => unreadable.push(column));
-  return read === undefined ? `it has no ${unreadable[0]}` : findChange(plan, read);
-}
-
-/** Describes the first difference between two values. */
-function findChange(from: unknown, to: unknown, path = ''): string | undefined {
-  if (!isObject(from) || !isObject(to)) {
-    return from === to ? undefined : `${path} would be ${JSON.stringify(to)?.slice(0, 80) ?? 'lost'}`;
-  }
-  for (const name of new Set([...Object.keys(from), ...Object.keys(to)])) {
-    const isPrice = path.startsWith('/benefits/') && ('copay' in to || 'coinsurance' in to);
-    const isZero = ['copay', 'coinsurance'].includes(name) && !from[name] && !to[name];
-    if (isPrice && (name === 'text' || isZero)) continue;
-    const change = findChange(from[name], to[name], `${path}/${name}`);
-    if (change !== undefined) return change;
-  }
-  return undefined;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }

@@ -1,20 +1,37 @@
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { type Filter, listRevisions, read, type Send } from '../../../src/client/change-sets/history.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { findVariantInId, listVariantIds } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
+import type { Query } from '../../address/query.ts';
+import { navigate, toHref } from '../../navigation/location.ts';
 import { Field } from '../../ui/field.tsx';
+import { findPerson } from './people.ts';
 
 /** As typed. Days are in the browser's time zone, and include both ends. */
-export const noFilters = { person: '', plan: '', from: '', to: '' };
-export type Filters = typeof noFilters;
+const noFilters = { person: '', changedPlan: '', from: '', to: '' };
+type Filters = typeof noFilters;
+
+/** The filters are in the address, so that they outlast Back and a reload. */
+export function readFilters(query: Query): Filters {
+  const readDay = (name: 'from' | 'to') => /^\d{4}-\d\d-\d\d$/.exec(query.get(name) ?? '')?.[0] ?? '';
+  return {
+    person: query.get('person') ?? '',
+    changedPlan: query.get('changedPlan') ?? '',
+    from: readDay('from'),
+    to: readDay('to'),
+  };
+}
 
 export const hasFilters = (filters: Filters): boolean => Object.values(filters).some((value) => value !== '');
 
 /** Returns the parameters for the lists of change sets and revisions. */
-export async function toParameters(send: Send, { person, plan, from, to }: Filters): Promise<Filter> {
+export async function toParameters(
+  send: Send,
+  { person, changedPlan: plan, from, to }: Filters,
+): Promise<Filter> {
   return {
-    person: person.trim() || undefined,
+    person: person.trim() === '' ? undefined : await findPerson(send, person.trim()),
     objectId: plan.trim() === '' ? undefined : await findPlanIds(send, plan.trim()),
     from: toMidnight(from, 0),
     to: toMidnight(to, 1),
@@ -48,26 +65,22 @@ export function FilterForm(props: {
   readonly applied: Filters;
   /** To suggest. */
   readonly people: readonly string[];
-  readonly onApply: (filters: Filters) => void;
 }) {
   const [draft, setDraft] = useState(props.applied);
+  useLayoutEffect(() => setDraft(props.applied), [JSON.stringify(props.applied)]);
   const bind = (name: keyof Filters) => ({
     id: `activity-${name}`,
     value: draft[name],
     onInput: (event: { readonly currentTarget: HTMLInputElement }) =>
       setDraft({ ...draft, [name]: event.currentTarget.value }),
   });
-  const clear = () => {
-    setDraft(noFilters);
-    props.onApply(noFilters);
-  };
   return (
     <form
       class="card activity-filters"
       aria-label="Filters"
       onSubmit={(event) => {
         event.preventDefault();
-        props.onApply(draft);
+        navigate(toHref(draft));
       }}
     >
       <Field for="activity-person" label="Person">
@@ -78,8 +91,8 @@ export function FilterForm(props: {
           ))}
         </datalist>
       </Field>
-      <Field for="activity-plan" label="Plan">
-        <input {...bind('plan')} maxLength={128} placeholder="Name or ID" autocomplete="off" />
+      <Field for="activity-changedPlan" label="Plan">
+        <input {...bind('changedPlan')} maxLength={128} placeholder="Name or ID" autocomplete="off" />
       </Field>
       <Field for="activity-from" label="From">
         <input {...bind('from')} type="date" max={draft.to || '2999-12-31'} />
@@ -89,7 +102,7 @@ export function FilterForm(props: {
       </Field>
       <button type="submit">Filter</button>
       {hasFilters(props.applied) && (
-        <button type="button" class="link" onClick={clear}>
+        <button type="button" class="link" onClick={() => navigate(toHref(noFilters))}>
           Clear filters
         </button>
       )}

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { Conflict } from '../../../insurance/plan-files/change-sets/undo.ts';
 import { describeConflict } from '../../../src/client/change-sets/describe.ts';
 import { Link } from '../../ui/parts.tsx';
+import { useLag } from '../console/lag.tsx';
 import { toPlan } from '../console/open-plan.ts';
 import type { Event } from './events.ts';
 import { type UndoState, useUndo } from './use-undo.ts';
@@ -41,6 +42,7 @@ export function UndoBar(props: {
         <div role="status">
           {state.step === 'idle' && <small>{props.isUndone ? `This ${noun} has been undone.` : offer}</small>}
           {'total' in state && `${progress[state.step]}…`}
+          {state.step === 'reading' && <WhyWaiting />}
           {'lines' in state &&
             state.lines.map((line) => (
               <p key={line}>{isRedo ? line.replace(/^The undo/, 'The redo') : line}</p>
@@ -70,6 +72,12 @@ export function UndoBar(props: {
       </button>
     </div>
   );
+}
+
+function WhyWaiting() {
+  return useLag('history').isBehind ? (
+    <p>The history is behind. The undo goes on when it catches up.</p>
+  ) : null;
 }
 
 function chooseAction(

@@ -1,14 +1,15 @@
 import { useState } from 'preact/hooks';
-import type { Send } from '../../../src/client/change-sets/history.ts';
 import { readUndone, toKey } from '../../../src/client/change-sets/undone.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
+import type { Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { readOrg } from '../../organization.ts';
 import { readMe } from '../../session.ts';
 import { Failure, useTitle } from '../../ui/parts.tsx';
+import { LagNotice, useLag } from '../console/lag.tsx';
 import { ConsolePage } from '../console/page.tsx';
 import { fromChangeSet } from './events.ts';
-import { FilterForm, hasFilters, noFilters, toParameters } from './filters.tsx';
+import { FilterForm, hasFilters, readFilters, toParameters } from './filters.tsx';
 import { readEvents } from './read.ts';
 import { EventRow } from './row.tsx';
 import { openSend } from './send.ts';
@@ -17,21 +18,22 @@ import { nameDay } from './times.ts';
 const pageSize = 20;
 
 /** Who changed what, with Undo. */
-export function ActivityView() {
+export function ActivityView({ query }: { readonly query: Query }) {
   useTitle('Activity');
   const [count, setCount] = useState(pageSize);
   /** The last undo, which the list must include. */
   const [token, setToken] = useState('');
-  const [filters, setFilters] = useState(noFilters);
+  const lag = useLag('history', token);
+  const filters = readFilters(query);
+  const filterKey = JSON.stringify(filters);
   const found = useLoaded(
     async (signal) => {
+      await lag.ready;
       const send = openSend(signal);
-      const waiting: Send = (method, path, body, headers) =>
-        send(method, path, body, { ...headers, ...(token && { 'change-token': token }) });
-      const list = await readEvents(waiting, count, await toParameters(send, filters));
-      return { ...list, filters, undone: await readUndone(waiting, list.events, fromChangeSet) };
+      const list = await readEvents(send, count, await toParameters(send, filters));
+      return { ...list, filterKey, undone: await readUndone(send, list.events, fromChangeSet) };
     },
-    JSON.stringify([count, token, filters]),
+    JSON.stringify([count, token, filterKey, lag.catchUps]),
   );
   const { events = [], hasMore, undone } = found.value ?? {};
   const hasOrgs =
@@ -47,9 +49,10 @@ export function ActivityView() {
   };
   return (
     <ConsolePage title="Activity" text="Who changed what. Open a row to see its plans, or to undo it.">
-      <FilterForm applied={filters} people={people} onApply={setFilters} />
+      <FilterForm applied={filters} people={people} />
+      <LagNotice of={lag} />
       <Failure of={found} />
-      {(found.value?.filters === filters || found.error === undefined) && (
+      {(found.value?.filterKey === filterKey || found.error === undefined) && (
         <div class="card activity" aria-busy={found.isOld && found.error === undefined}>
           {events.length === 0 && (
             <p class="part soft">{found.value && !found.isOld ? nothing : 'Loading…'}</p>

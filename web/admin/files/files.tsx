@@ -1,29 +1,19 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { count } from '../../../src/lib/count.ts';
 import type { Query } from '../../address/query.ts';
-import { listPlans, useLoaded } from '../../api.ts';
-import { useHousehold } from '../../household.ts';
+import { useLoaded } from '../../api.ts';
 import { nameOrg } from '../../organization.ts';
 import { hasInsurance } from '../../site.ts';
 import { AskEncoding } from '../../ui/ask-encoding.tsx';
-import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
+import { useTitle } from '../../ui/parts.tsx';
+import { HistoryLag } from '../console/lag.tsx';
 import { ConsolePage } from '../console/page.tsx';
-import { type Catalog, loadCatalog } from '../search/catalog.ts';
-import { workbookForms } from '../search/download.tsx';
-import { listFilters, readSearch, readWords, understanding } from '../search/search.ts';
+import { loadCatalog } from '../search/catalog.ts';
 import { ConfirmColumns } from './columns/confirm-columns.tsx';
 import { CompleteYear } from './complete-year.tsx';
+import { Download } from './download.tsx';
 import { PlanLink } from './plan-parts.tsx';
 import { Review } from './review.tsx';
-import {
-  check,
-  chooseColumns,
-  chooseEncoding,
-  download,
-  type FilesState,
-  isSaving,
-  useFiles,
-} from './session.ts';
+import { check, chooseColumns, chooseEncoding, type FilesState, isSaving, useFiles } from './session.ts';
 import { toStatus, toTitle } from './status.ts';
 
 /** Previews and applies an import, and exports lists as workbooks that can be imported again. */
@@ -59,6 +49,7 @@ export function Files({ query }: { readonly query: Query }) {
   return (
     <ConsolePage title={toTitle(state)} text={toStatus(state)} isLive>
       <Failure state={state} />
+      {state.saved !== undefined && <HistoryLag step={`${state.doing}`} />}
       <Destination org={nameOrg(state.rules.org)} />
       <div class="drop card row">
         <span>
@@ -103,7 +94,11 @@ export function Files({ query }: { readonly query: Query }) {
       {checked !== undefined && <Review checked={checked} state={state} />}
       {(unconfirmed ?? state.encodingQuestion) === undefined && catalog !== undefined && (
         <div class="file-jobs">
-          <Download query={query} catalog={catalog} state={state} />
+          <Download
+            query={query}
+            catalog={catalog}
+            changes={`${state.saved?.isComplete} ${state.isUndone}`}
+          />
           {hasInsurance && catalog.mayHaveMarkets && <CompleteYear state={state} />}
         </div>
       )}
@@ -129,72 +124,6 @@ function Failure({ state: { error, isSignedOut, saved, mayBeCatalog } }: { reado
           </li>
         ))}
       </ul>
-    </section>
-  );
-}
-
-/** Offers the list, comparison or plan that the user came from as a workbook. */
-function Download(props: { readonly query: Query; readonly catalog: Catalog; readonly state: FilesState }) {
-  const { query, catalog, state } = props;
-  const [hasRowPerPlan, setRowPerPlan] = useState(true);
-  const { place } = useHousehold(query);
-  const filters = listFilters(query, readWords(query)).map(({ text }) => text);
-  const ids = query.getAll('plan');
-  const words = [...ids, readWords(query), place, ...filters].filter(Boolean).join(', ');
-  const listed = { ...readSearch(query, catalog), include: understanding };
-  const search = words === '' ? {} : ids.length > 0 ? { objectId: ids } : listed;
-  const parameters = Object.entries(search).flatMap(([name, value]) =>
-    [value].flat().map((each) => [name, `${each}`]),
-  );
-  const list = `${new URLSearchParams(parameters)}`;
-  const found = useLoaded(
-    (signal) => listPlans({ ...search, include: ['total', ...understanding], limit: 1 }, signal),
-    list,
-  );
-  const unit = catalog.hasVariants && ids.length === 0 && !('variant' in search) ? 'variant' : 'plan';
-  return (
-    <section class="card part" aria-labelledby="download">
-      <h2 id="download">Download plans to edit</h2>
-      <p>
-        {words === '' ? 'All plans' : `The plans in your list: ${words}`}.{' '}
-        {words !== '' && <a href="#view=files">All plans</a>}{' '}
-        <Link to={{ view: '', list: 'all' }}>Choose others</Link>
-      </p>
-      {catalog.failure !== undefined && readWords(query) !== '' && (
-        <p class="remark">Custom fields could not be searched for these words. {catalog.failure}</p>
-      )}
-      {workbookForms.map((form) => (
-        <label key={form.label} class="check">
-          <input
-            type="radio"
-            name="form"
-            checked={form.hasRowPerPlan === hasRowPerPlan}
-            onChange={() => setRowPerPlan(form.hasRowPerPlan)}
-          />
-          <span>
-            {form.label} <small>{form.about}</small>
-          </span>
-        </label>
-      ))}
-      {catalog.hasVariants && (
-        <p class="soft">The workbook has every variant. Edit one of 00, 01, and 03, and the others follow.</p>
-      )}
-      <Loaded of={found}>
-        {({ total = 0 }) => (
-          <button
-            type="button"
-            disabled={total === 0 || state.doing !== undefined}
-            onClick={() => download(list, hasRowPerPlan)}
-          >
-            Download {count(total, unit)}
-          </button>
-        )}
-      </Loaded>
-      {state.downloaded?.warning && (
-        <p role="alert" class="note banner">
-          {state.downloaded.warning}
-        </p>
-      )}
     </section>
   );
 }

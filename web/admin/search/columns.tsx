@@ -15,7 +15,7 @@ import { showAmount } from '../../ui/table.tsx';
 import { findLowestRate, findOwnCopay, toListedId, toShortTime, toWriteTime } from './figures.ts';
 import type { Found } from './load.ts';
 import { listShownFields, showValue } from './own-fields.ts';
-import { hasService, readWords, type SortKey } from './search.ts';
+import { hasService, nameService, readServiceCode, type SortKey } from './search.ts';
 
 export interface Column {
   readonly title: string;
@@ -73,7 +73,7 @@ const timeColumn: Column = {
 };
 
 const toServiceColumn = (query: Query): Column => ({
-  title: readWords(query) || 'Service',
+  title: nameService(query),
   class: 'words',
   sortKey: 'serviceCopay',
   show: ({ plan }) => plan && <Prices services={selectServices(plan, query)} />,
@@ -134,7 +134,7 @@ function Prices({ services }: { readonly services: readonly Service[] }) {
 
 /** Returns the services whose prices somebody asks for. */
 function selectServices(plan: Plan, query: Query): readonly Service[] {
-  const code = query.get('service');
+  const code = readServiceCode(query);
   if (code === null) return findServices(plan, query.get('serviceName') ?? '').slice(0, 3);
   return listServices(plan).filter((service) => service.code === code || service.id === code);
 }

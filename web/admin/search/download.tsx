@@ -1,8 +1,9 @@
-import { useState } from 'preact/hooks';
-import { toReason } from '../../api.ts';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { fitsPlanTable } from '../../../insurance/plan-files/table/find-loss.ts';
+import { type PlanSummary, toReason } from '../../api.ts';
 import { askWorker, saveFile } from '../../ui/worker/ask.ts';
 
-export const workbookForms = [
+const workbookForms = [
   { label: 'One row per plan', hasRowPerPlan: true, about: 'Holds every plan, and your own fields.' },
   {
     label: 'One row per benefit',
@@ -11,45 +12,84 @@ export const workbookForms = [
   },
 ] as const;
 
-/** Saves plans, with all their variants, as a workbook that Files reads back. */
-export function useDownload() {
-  const [state, setState] = useState<{ readonly isBusy?: boolean; readonly problems?: readonly string[] }>(
-    {},
+/**
+ * Returns the layouts to offer. One row per benefit is left out if it holds none of the known plans, as is usual for
+ * those from a company's own sheet.
+ *
+ * @param known the plans of the list that the page has loaded
+ */
+export function useWorkbookForms(known: readonly PlanSummary[] = []) {
+  const key = known.map(({ revision }) => revision).join();
+  const mayFit = useMemo(
+    () => known.length === 0 || known.some(({ plan }) => plan && fitsPlanTable(plan)),
+    [key],
   );
-  /** @param parameters those of `listPlans` */
-  const start = async (parameters: object, hasRowPerPlan = false) => {
+  return workbookForms.filter(({ hasRowPerPlan }) => hasRowPerPlan || mayFit);
+}
+
+interface List {
+  /** Those of `listPlans`. */
+  readonly parameters: object;
+  readonly hasVariantRows: boolean;
+}
+
+interface State {
+  readonly isBusy?: boolean;
+  readonly problem?: string | undefined;
+  /** Saves a workbook that lacks some of the listed plans. */
+  readonly saveRest?: () => void;
+}
+
+/**
+ * Saves the plans of a list as a workbook that Files reads back. If it would lack some, the user decides first.
+ *
+ * @param listKey changes with the list, which takes back what was said about the last one
+ */
+export function useDownload(listKey: string) {
+  const [state, setState] = useState<State>({});
+  useLayoutEffect(() => setState((last) => (last.isBusy ? last : {})), [listKey]);
+  const start = async ({ parameters, hasVariantRows }: List, hasRowPerPlan: boolean) => {
     if (state.isBusy) return;
     setState({ isBusy: true });
     const pairs = Object.entries(parameters).flatMap(([name, value]) =>
       [value].flat().map((each) => [name, `${each}`]),
     );
     try {
-      const query = `${new URLSearchParams(pairs)}`;
-      const { file, isEmpty, warning } = await askWorker('download', { query, hasRowPerPlan });
-      if (!isEmpty) saveFile(file, 'plans.xlsx');
-      setState({ problems: warning ? [warning] : [] });
+      const request = { query: `${new URLSearchParams(pairs)}`, hasVariantRows, hasRowPerPlan };
+      const { file, isEmpty, left, omission } = await askWorker('download', request);
+      const save = () => {
+        saveFile(file, 'plans.xlsx');
+        setState({ problem: omission });
+      };
+      const problem = `Nothing was downloaded. ${left ?? 'The list no longer has any plans.'}`;
+      if (isEmpty) setState({ problem });
+      else if (left === undefined) save();
+      else setState({ problem, saveRest: save });
     } catch (error) {
-      setState({ problems: [toReason(error)] });
+      setState({ problem: toReason(error) });
     }
   };
-  return { isBusy: state.isBusy === true, problems: state.problems ?? [], start };
+  return { ...state, start };
 }
 
 export type Download = ReturnType<typeof useDownload>;
 
-export function DownloadPlans(props: { readonly download: Download; readonly parameters: object }) {
-  const { isBusy, start } = props.download;
+export function DownloadPlans(
+  props: List & { readonly download: Download; readonly known: readonly PlanSummary[] },
+) {
+  const { isBusy = false, start } = props.download;
+  const forms = useWorkbookForms(props.known);
   return (
     <span class="row">
       <span>{isBusy ? 'Preparing…' : 'Download (.xlsx):'}</span>
-      {workbookForms.map(({ label, hasRowPerPlan }) => (
+      {forms.map(({ label, hasRowPerPlan }) => (
         <button
           key={label}
           type="button"
           class="chip"
           aria-label={`Download: ${label}`}
           aria-disabled={isBusy}
-          onClick={() => start(props.parameters, hasRowPerPlan)}
+          onClick={() => start(props, hasRowPerPlan)}
         >
           {label}
         </button>
@@ -61,11 +101,16 @@ export function DownloadPlans(props: { readonly download: Download; readonly par
 /** The button may be a screen further down. */
 const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });
 
-export function DownloadProblems({ of: { problems } }: { readonly of: Download }) {
-  if (problems.length === 0) return null;
+export function DownloadProblems({ of: { problem, saveRest } }: { readonly of: Download }) {
+  if (problem === undefined) return null;
   return (
-    <div ref={reveal} role="alert" class="card note part">
-      {problems.join(' ')}
+    <div ref={reveal} class="card note part row">
+      <p role="alert">{problem}</p>
+      {saveRest && (
+        <button type="button" onClick={saveRest}>
+          Download the other plans
+        </button>
+      )}
     </div>
   );
 }

@@ -1,12 +1,12 @@
-import type { ComponentChildren } from 'preact';
 import type { Query } from '../../address/query.ts';
 import { toLevelName } from '../../messages/levels.ts';
-import { Amount, Choices, change, FilterCheckbox } from '../../ui/filters.tsx';
+import { Choices, change, FilterCheckbox } from '../../ui/filters.tsx';
 import { Link } from '../../ui/parts.tsx';
 import { toStateName } from '../../ui/state-name.ts';
-import { Dropdown } from '../console/dropdown.tsx';
+import { Chip } from './chip.tsx';
+import { CostFilters } from './cost-filters.tsx';
 import { type Facet, type Found, maxFacetValues } from './load.ts';
-import { hasService, listFilters, readVariant, readWords } from './search.ts';
+import { listFilters, readVariant } from './search.ts';
 
 const facets: readonly (readonly [name: Facet, title: string, toName: (value: string) => string])[] = [
   ['planYear', 'Year', String],
@@ -55,31 +55,9 @@ export function Facets(props: {
           </Chip>
         );
       })}
+      <CostFilters query={query} />
       <More query={query} hasVariants={props.hasVariants !== false || readVariant(query) !== ''} />
     </div>
-  );
-}
-
-function Chip(props: {
-  readonly title: string;
-  readonly chosen: readonly string[];
-  readonly children: ComponentChildren;
-}) {
-  const [first, ...others] = props.chosen;
-  const label =
-    first === undefined ? (
-      props.title
-    ) : (
-      <>
-        <span class="hide">{props.title}: </span>
-        <span class="first-value">{first}</span>
-        {others.length > 0 && ` +${others.length}`}
-      </>
-    );
-  return (
-    <Dropdown label={label} class={first === undefined ? 'chip' : 'chip on'}>
-      {props.children}
-    </Dropdown>
   );
 }
 
@@ -90,26 +68,14 @@ const variants = [
 ] as const;
 
 function More({ query, hasVariants }: { readonly query: Query; readonly hasVariants: boolean }) {
-  const service = hasService(query) ? readWords(query) || 'Service' : '';
-  const chosen = listFilters(query, service)
-    .filter(({ name }) => name !== 'custom' && facets.every(([facet]) => facet !== name))
+  const chosen = listFilters(query)
+    .filter(({ name }) => name === 'attribute' || name === 'variant')
     .map(({ text }) => text);
   return (
     <Chip title="More" chosen={readVariant(query) === 'all' ? [...chosen, 'All variants'] : chosen}>
       <ul>
         <FilterCheckbox query={query} name="attribute" value="hsaEligible:Yes" text="HSA-eligible" />
-        {service !== '' && (
-          <FilterCheckbox
-            query={query}
-            name="serviceDeductibleMax"
-            value="0"
-            text={`${service}: deductible does not apply`}
-          />
-        )}
       </ul>
-      {service !== '' && (
-        <Amount query={query} name="serviceCopayMax" text={`${service}: highest copay, $`} />
-      )}
       {hasVariants && (
         <fieldset class="variants">
           <legend>Variant</legend>

@@ -7,16 +7,18 @@ import { type Found, pageSize } from './load.ts';
 /** The most IDs that a list takes. */
 const maxDownloaded = 20;
 
-/** The line below the table: what the figures mean or what to do with the selection, and the pages. */
-export function Foot(props: {
+interface Props {
   readonly found: Found;
   readonly selected: readonly string[];
   readonly download: Download;
-}) {
-  const { found, selected, download } = props;
+}
+
+/** The line below the table: what the figures mean or what to do with the selection, and the pages. */
+export function Foot(props: Props) {
+  const { found, selected } = props;
   return (
     <div class="toolbar">
-      {selected.length === 0 ? <Legend found={found} /> : <Selection ids={selected} download={download} />}
+      {selected.length === 0 ? <Legend found={found} /> : <Selection {...props} />}
       <Pages found={found} />
     </div>
   );
@@ -34,7 +36,7 @@ function Legend({ found }: { readonly found: Found }) {
   );
 }
 
-function Selection({ ids, download }: { readonly ids: readonly string[]; readonly download: Download }) {
+function Selection({ found, selected: ids, download }: Props) {
   const org = readQuery().get('owner');
   return (
     <div class="row">
@@ -47,7 +49,12 @@ function Selection({ ids, download }: { readonly ids: readonly string[]; readonl
         <small>Select 2 to {maxCompared} to compare.</small>
       )}
       {ids.length <= maxDownloaded ? (
-        <DownloadPlans download={download} parameters={{ objectId: ids, ...(org && { org }) }} />
+        <DownloadPlans
+          download={download}
+          parameters={{ objectId: ids, ...(org && { org }) }}
+          hasVariantRows={found.hasVariantRows}
+          known={found.items.filter(({ objectId }) => ids.includes(objectId))}
+        />
       ) : (
         <small>To download more than {maxDownloaded}, filter the list instead.</small>
       )}

@@ -23,6 +23,7 @@ export type MeantService = Awaited<ReturnType<typeof findMeant>>['services'][num
 /** Returns the parameters that select a service. */
 export const selectService = ({ code, name }: MeantService): Changes => ({
   q: name,
+  benefit: '',
   service: code ?? '',
   serviceName: code === undefined ? name : '',
   cursor: '',

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { parseQuery, toQuery } from '../../address/query.ts';
-import { isRanked, readSearch, readSort } from './search.ts';
+import { isRanked, listFilters, readSearch, readSort } from './search.ts';
 
 test.each([
   ['98101TX0010003-06', { q: '98101TX0010003', planYear: [] }],
@@ -28,4 +28,23 @@ test.each([
 test('only a text without a chosen order is ranked', () => {
   const links = ['q=heron', 'q=+', 'q=heron&sort=planName', 'q=X-ray&service=x-ray'];
   expect(links.filter((link) => isRanked(parseQuery(link)))).toEqual(['q=heron']);
+});
+
+test('the filters of amounts and of a copay apply together with a text', () => {
+  const query = parseQuery(
+    'q=heron&deductibleMax=2000&outOfPocketLimitMin=0&benefit=specialist&serviceCopayMax=10',
+  );
+  expect(readSearch(query)).toMatchObject({
+    q: 'heron',
+    deductibleMax: 2000,
+    outOfPocketLimitMin: 0,
+    service: 'specialist',
+    serviceCopayMax: 10,
+  });
+  expect(listFilters(query).map(({ text }) => text)).toEqual([
+    'Deductible: up to $2,000',
+    'Out-of-pocket max: from $0',
+    'Specialist visit',
+    'Specialist visit: up to $10',
+  ]);
 });

@@ -1,3 +1,5 @@
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { toServiceName } from '../../../insurance/rules/care/service-words.ts';
 import type { Name } from '../../address/parameters.ts';
 import type { Changes } from '../../address/query.ts';
 import { type Query, toggle } from '../../address/query.ts';
@@ -9,8 +11,24 @@ const sortKeys = ['planName', 'deductible', 'outOfPocketLimit'] as const;
 type FixedKey = (typeof sortKeys)[number] | 'serviceCopay';
 export type SortKey = FixedKey | `custom.${string}`;
 
-/** The service whose price somebody asks for: by its code, or by words in its name. */
-export const hasService = (query: Query): boolean => query.has('service') || query.has('serviceName');
+/** Whether the text of the search box stands for a service: by its code, or by words in its name. */
+export const hasServiceWords = (query: Query): boolean => query.has('service') || query.has('serviceName');
+
+/** Whether somebody asks for the price of a service, in the search box or in the filter Copay. */
+export const hasService = (query: Query): boolean => hasServiceWords(query) || query.has('benefit');
+
+export const readServiceCode = (query: Query): string | null => query.get('service') ?? query.get('benefit');
+
+export function nameService(query: Query): string {
+  const code = readServiceCode(query);
+  return (hasServiceWords(query) && readWords(query)) || (code === null ? 'Service' : toServiceName(code));
+}
+
+/** The amounts of a plan that have a filter, with the parameters of their bounds. */
+export const ranges = [
+  { title: 'Deductible', min: 'deductibleMin', max: 'deductibleMax' },
+  { title: 'Out-of-pocket max', min: 'outOfPocketLimitMin', max: 'outOfPocketLimitMax' },
+] as const;
 
 /** Returns the text of the search box. */
 export const readWords = (query: Query): string => query.get('q') ?? query.get('serviceName') ?? '';
@@ -51,8 +69,11 @@ export const understanding = ['meant', 'reading'] as const;
 
 /** Returns the parameters of `listPlans` for the search in the address bar, which mostly has the same ones. */
 export function readSearch(query: Query, catalog?: Catalog) {
-  const [service, serviceName] = [query.get('service'), query.get('serviceName')];
-  const toNumber = (name: Name) => (query.has(name) ? { [name]: Number(query.get(name)) } : {});
+  const [service, serviceName] = [readServiceCode(query), query.get('serviceName')];
+  const toNumbers = (names: readonly Name[]): object =>
+    Object.fromEntries(
+      names.filter((name) => query.has(name)).map((name) => [name, Number(query.get(name))]),
+    );
   const [county, zipCode, planType] = [query.get('county'), query.get('zipCode'), query.get('planType')];
   const variant = readVariant(query);
   return {
@@ -67,9 +88,9 @@ export function readSearch(query: Query, catalog?: Catalog) {
     ...(variant === '' && { variant: 'standard' as const }),
     ...(service && { service }),
     ...(serviceName && { serviceName }),
-    ...(hasService(query)
-      ? { ...toNumber('serviceCopayMax'), ...toNumber('serviceDeductibleMax') }
-      : readText(query)),
+    ...toNumbers(ranges.flatMap(({ min, max }) => [min, max])),
+    ...(hasService(query) && toNumbers(['serviceCopayMax', 'serviceDeductibleMax'])),
+    ...(!hasServiceWords(query) && readText(query)),
     ...(query.has('custom') && { custom: query.getAll('custom') }),
     ...(query.has('q') && catalog !== undefined && catalog.fields.size > 0 && { customWords: 'true' }),
     sort: readSort(query),
@@ -84,7 +105,9 @@ export interface Filter {
 }
 
 /** Lists what restricts the results besides the search box and the place. */
-export function listFilters(query: Query, service: string): readonly Filter[] {
+export function listFilters(query: Query): readonly Filter[] {
+  const service = nameService(query);
+  const toBound = (words: string) => (value: string) => `${words} ${toMoney(Number(value))}`;
   const texts: { readonly [name in Name]?: (value: string) => string } = {
     planYear: String,
     state: toStateName,
@@ -95,8 +118,15 @@ export function listFilters(query: Query, service: string): readonly Filter[] {
     custom: describeCondition,
     attribute: (value) => (value === 'hsaEligible:Yes' ? 'HSA-eligible' : value),
     ...(readVariant(query) === '00' && { variant: () => 'Off-exchange' }),
+    ...Object.fromEntries(
+      ranges.flatMap(({ title, min, max }) => [
+        [min, toBound(`${title}: from`)],
+        [max, toBound(`${title}: up to`)],
+      ]),
+    ),
+    ...(!hasServiceWords(query) && { benefit: toServiceName }),
     ...(hasService(query) && {
-      serviceCopayMax: (value: string) => `${service}: at most $${value}`,
+      serviceCopayMax: toBound(`${service}: up to`),
       serviceDeductibleMax: () => `${service}: deductible does not apply`,
     }),
   };

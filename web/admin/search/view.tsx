@@ -1,4 +1,4 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { count } from '../../../src/lib/count.ts';
 import type { Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
@@ -7,6 +7,7 @@ import { navigate, toHref } from '../../navigation/location.ts';
 import { readOrg } from '../../organization.ts';
 import { mayHave, readMe } from '../../session.ts';
 import { Failure, Link, useTitle } from '../../ui/parts.tsx';
+import { type Lag, LagNotice, useLag } from '../console/lag.tsx';
 import { ConsolePage } from '../console/page.tsx';
 import { type Catalog, loadCatalog } from './catalog.ts';
 import { DownloadPlans, DownloadProblems, useDownload } from './download.tsx';
@@ -24,19 +25,25 @@ import { PlanTable } from './table.tsx';
 
 /** Plans: all stored plans, by name, ID, service, and properties. */
 export function SearchView({ query }: { readonly query: Query }) {
-  const [catalog] = useState(loadCatalog);
-  const { loading, failure } = useList(query, catalog);
+  const lag = useLag('search');
+  const catalog = useMemo(() => lag.ready.then(loadCatalog), [lag.catchUps]);
+  const { loading, failure } = useList(query, catalog, lag);
   const found = loading.value;
   // While new results load, the previous query still describes the list.
   const shown = found?.query ?? query;
   const { place } = useHousehold(shown);
   const selected = query.getAll('compare');
-  const download = useDownload();
+  const download = useDownload(`${query}`);
   useTitle([readWords(shown) || 'Plans', place].filter(Boolean).join(', '));
   const actions = (
     <>
       {found !== undefined && found.total > 0 && (
-        <DownloadPlans download={download} parameters={{ ...found.parameters, ...readCustomSort(shown) }} />
+        <DownloadPlans
+          download={download}
+          parameters={{ ...found.parameters, ...readCustomSort(shown) }}
+          hasVariantRows={found.hasVariantRows}
+          known={found.items}
+        />
       )}
       {mayHave('plans:write') && (
         <Link class="button go" to={{ view: 'sheet' }}>
@@ -56,6 +63,7 @@ export function SearchView({ query }: { readonly query: Query }) {
           </a>
         </p>
       )}
+      <LagNotice of={lag} />
       <DownloadProblems of={download} />
       <div class="card plan-search">
         <div class="toolbar">
@@ -84,7 +92,7 @@ export function SearchView({ query }: { readonly query: Query }) {
               <Empty
                 query={shown}
                 catalog={found.catalog}
-                filters={listFilters(shown, readWords(shown))}
+                filters={listFilters(shown)}
                 place={place}
                 unmatched={found.unmatched}
               />
@@ -102,8 +110,11 @@ export function SearchView({ query }: { readonly query: Query }) {
 }
 
 /** Loads the list. After a failure, it resets the address and the filters to the query whose results are still shown. */
-function useList(query: Query, catalog: Promise<Catalog>) {
-  const loading = useLoaded((signal) => findPlans(query, signal, catalog), toHref({ compare: '' }, query));
+function useList(query: Query, catalog: Promise<Catalog>, lag: Lag) {
+  const loading = useLoaded(
+    (signal) => lag.ready.then(() => findPlans(query, signal, catalog)),
+    `${lag.catchUps} ${toHref({ compare: '' }, query)}`,
+  );
   const [failure, setFailure] = useState<{ readonly error: string; readonly href: string }>();
   useLayoutEffect(() => {
     if (loading.error === undefined || loading.value === undefined) return;

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { fitsPlanTable } from '../../../insurance/plan-files/table/find-loss.ts';
 import { count } from '../../../src/lib/count.ts';
 import { findVariantInId, toShownId } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -37,17 +38,12 @@ export function PlanBand(props: {
   const about = [id, plan.issuer, plan.metalLevel, plan.planType, plan.market, plan.state, plan.planYear];
   const download = async () => {
     const query = `${new URLSearchParams(plans.map((each) => ['objectId', each.objectId]))}`;
-    const perBenefit = await askWorker('download', { query });
-    const fits = perBenefit.left.length === 0;
-    const {
-      file,
-      isEmpty,
-      warning = '',
-      omission = '',
-    } = fits ? perBenefit : await askWorker('download', { query, hasRowPerPlan: true });
-    if (isEmpty) return setFailure(warning);
+    const hasRowPerPlan = !plans.every(fitsPlanTable);
+    const request = { query, hasVariantRows: true, hasRowPerPlan };
+    const { file, isEmpty, omission = '' } = await askWorker('download', request);
+    if (isEmpty) return setFailure('Nothing was downloaded, because search does not have this plan yet.');
     saveFile(file, `${id}.xlsx`);
-    const lacksRates = !fits && plans.some(({ premiums }) => premiums?.length);
+    const lacksRates = hasRowPerPlan && plans.some(({ premiums }) => premiums?.length);
     setFailure(lacksRates ? `${withoutRates} ${omission}` : omission);
   };
   return (

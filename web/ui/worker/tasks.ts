@@ -15,7 +15,7 @@ import { toReason } from '../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { type Connection, FilesApi, SignedOutError } from './api.ts';
 import { type Checked, type CheckRules, check, UnconfirmedError } from './check.ts';
-import { type Downloaded, download } from './download.ts';
+import { type Downloaded, type DownloadRequest, download } from './download.ts';
 import { askPage } from './tokens.ts';
 import type { Import, Saved } from './writes.ts';
 
@@ -27,8 +27,8 @@ export interface Tasks {
   save(input: { readonly reason: string }): Saved;
   /** Undoes that change set, or what remains of it. */
   undo(input: object): Saved;
-  /** Writes the plans of a list to a workbook, each with all its variants. */
-  download(input: { readonly query: string; readonly hasRowPerPlan?: boolean }): Downloaded;
+  /** Writes the plans of a list to a workbook. */
+  download(input: DownloadRequest): Downloaded;
   /** Reads an employer's census. */
   census(input: Spreadsheet & Pick<Terms, 'kind' | 'effectiveDate'>): Census | Stopped;
   /** Reads a broker's list of clients. */
@@ -90,7 +90,7 @@ async function run({ name, input, connection }: Request): Promise<unknown> {
     return await readCensus(input.file, input.kind, input.effectiveDate, input.corrections).catch(toStopped);
   if (name === 'book') return await readBook(input.file, input.planYear, input.corrections).catch(toStopped);
   const api = new FilesApi(connection, askPage);
-  if (name === 'download') return await download(api, input.query, onProgress, input.hasRowPerPlan);
+  if (name === 'download') return await download(api, input);
   if (name === 'check') {
     const found = await check(api, input.files, input.rules, onProgress);
     ({ prepared } = found);
