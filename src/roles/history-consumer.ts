@@ -1,10 +1,10 @@
 import type { Config } from '../config.ts';
 import { consumeHistory } from '../consumers/history/consume-history.ts';
-import { reportPresence } from '../consumers/history/report-presence.ts';
 import { ensureHistory } from '../es/history-index.ts';
 import { watchLosses } from '../maintenance/losses/watch.ts';
 import { openBlocking, untilReady } from '../store/connection.ts';
 import { type Consumer, type ConsumerDeps, runConsumerRole } from './consumer.ts';
+import { reportPresence } from './history-presence.ts';
 import type { Telemetry } from './role.ts';
 
 const connectMs = 2_000;

@@ -18,7 +18,8 @@ async function openTab(address: string) {
 
 test('without a history consumer, Pipeline, Activity, and Undo say so', async () => {
   await open('view=pipeline');
-  await untilHeading(page, 'Every change is saved and searchable.');
+  await page.getByText('1 running').waitFor();
+  expect(await page.getByText('No history consumer').count()).toBe(0);
   await planbase.roles['history-consumer'].stop();
   await untilHeading(page, /^No history consumer is running/);
 

@@ -1,7 +1,7 @@
-import { delay } from '../../lib/delay.ts';
-import { toReason } from '../../lib/error-reason.ts';
-import type { Store } from '../../store/connection.ts';
-import { noteHistoryConsumer } from '../../store/indexing/pipeline.ts';
+import { delay } from '../lib/delay.ts';
+import { toReason } from '../lib/error-reason.ts';
+import type { Store } from '../store/connection.ts';
+import { noteHistoryConsumer } from '../store/indexing/pipeline.ts';
 
 const reportEveryMs = 5_000;
 
