@@ -11,11 +11,12 @@ import { baseUrl } from '../../site.ts';
 const copies = {
   search: {
     path: '/v1/plans?limit=1',
-    notice: 'Search is behind, so this list may lack the latest changes. They are saved.',
+    notice: 'Search is behind, so this list may lack the latest changes. Every change is saved.',
   },
   history: {
     path: '/v1/revisions?limit=1',
-    notice: 'The history is behind, so it may lack the latest changes, and Undo must wait. They are saved.',
+    notice:
+      'The history is behind, so Activity may lack the latest changes, and Undo must wait. Every change is saved.',
   },
 } as const;
 
