@@ -1,11 +1,11 @@
-/** Accounts without an organization, and deployments that were set up for an earlier version. */
+/** Accounts without an organization, and where Sign out leads. */
 import { expect, test } from 'bun:test';
 import type { Page } from 'playwright-core';
 import { findOrg, withToken } from '../../cli/sign-in/me.ts';
 import { signOut } from '../explorer/page.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { startTestBrowser } from '../support/browser.ts';
-import { newPlan, startPlanbase } from '../support/own-planbase.ts';
+import { startPlanbase } from '../support/own-planbase.ts';
 import { api, token } from '../support/planbase.ts';
 
 const planbase = await startPlanbase({ AUTH_ORGS: 'off', AUTH_SIGN_OUT: 'provider' });
@@ -59,18 +59,6 @@ test('Query has its examples without an organization', async () => {
 
 test("with AUTH_ORGS=off, commands use the token's organization", async () => {
   expect(await findOrg(withToken(url, await token({ org: 'claimed.example' })))).toBe('claimed.example');
-});
-
-test('the sheet shows the history of an API that refuses hasNames', async () => {
-  const plan = newPlan();
-  await planbase.create(plan);
-  await planbase.expectProjected([plan]);
-  await using page = await open('files');
-  const errors = [{ pointer: 'hasNames', detail: 'is not a query parameter of this operation' }];
-  const json = { type: 'urn:planbase:problem:invalid-parameter', errors };
-  await page.route(/hasNames=/, (route) => route.fulfill({ status: 400, json }));
-  await page.goto(`${url}/explore#view=sheet&plan=${plan.objectId}`);
-  await page.getByRole('region', { name: 'Who changed what' }).getByText('Plan added').waitFor();
 });
 
 test.each([
