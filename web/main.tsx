@@ -22,6 +22,7 @@ import { readOrg } from './organization.ts';
 import { finishSignIn, isFramed, isPublished, readVisitor, signIn } from './session.ts';
 import { Finder } from './shop/finder/finder.tsx';
 import { hasInsurance, site } from './site.ts';
+import { resumeTabWork } from './tab-work.ts';
 import { Glossary } from './ui/glossary.tsx';
 import { OnDemand } from './ui/on-demand.tsx';
 import type { ViewComponent } from './ui/view-components.ts';
@@ -118,6 +119,7 @@ async function start(): Promise<void> {
     (error: Error) => error.message,
   );
   await adoptAddress();
+  resumeTabWork();
   if (site.color !== undefined)
     for (const [name, color] of Object.entries(toBrandColors(site.color)))
       document.documentElement.style.setProperty(name, color);

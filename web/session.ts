@@ -35,6 +35,12 @@ async function loadAccount() {
 /** What the API said about the user when the page opened. */
 export const readMe = (): Me => account?.me ?? {};
 
+/** Returns the name under which the browser stores something for whoever is signed in, or for anyone if nobody is. */
+export function toAccountStorageName(name: string): string {
+  const { org = '', subject } = readMe();
+  return subject === undefined ? name : `${name} ${JSON.stringify([org, subject])}`;
+}
+
 /** Whether the user may have a scope. It is unknown while the API has not said who is signed in. */
 export const mayHave = (name: string): boolean =>
   readToken() !== null && (readMe().scopes?.includes(name) ?? true);

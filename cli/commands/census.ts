@@ -9,6 +9,7 @@ import {
   toReportSheets,
 } from '../../insurance/people-files/census/report.ts';
 import { type Terms, toGroupRequest } from '../../insurance/people-files/census/terms.ts';
+import { describeRefusal } from '../../insurance/people-files/refusals.ts';
 import { toMoney } from '../../insurance/rules/care/cost-sharing.ts';
 import { readAmount, readDay, readNumber } from '../../insurance/sheets/cells.ts';
 import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
@@ -18,7 +19,7 @@ import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
 import { openFiles } from '../census/files.ts';
 import { fileOptions, printLines, readWithReview, shorten } from '../census/review.ts';
-import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
+import { fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { apiOptions } from './api-options.ts';
 
 const options = {
@@ -67,8 +68,10 @@ export const census = defineCommand(
     );
     const quoter = await openQuoterOrExamples(values, env, signal, { isForWorkbook: true });
     const response = await quoter.post('/v1/group-quotes', toGroupRequest(read, terms));
-    if (!response.ok)
-      throw new ExplainedError(`The census was not quoted: ${await explainRefusal(response)}`);
+    if (!response.ok) {
+      const refusal = describeRefusal(await response.json().catch(() => undefined), response.status);
+      throw new ExplainedError(`The census was not quoted: ${refusal}`);
+    }
     const report = { census: read, terms, quote: (await response.json()) as GroupQuote };
     await write(toReportSheets(report), quoter.origin, signal);
 

@@ -8,13 +8,14 @@ import {
   listWarnings,
   toRenewalSheets,
 } from '../../insurance/people-files/book/report.ts';
+import { describeRefusal } from '../../insurance/people-files/refusals.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import type { Quote } from '../../src/plan/types.ts';
 import { openFiles } from '../census/files.ts';
 import { fileOptions, printLines, readWithReview, shorten } from '../census/review.ts';
-import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
+import { fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { apiOptions } from './api-options.ts';
 
 const options = {
@@ -54,7 +55,7 @@ export const renewals = defineCommand(
       signal.throwIfAborted();
       const response = await quoter.post('/v1/quotes', { ...request, ...(org && { org }) });
       if (response.ok) return (await response.json()) as Quote;
-      const refusal = await explainRefusal(response);
+      const refusal = describeRefusal(await response.json().catch(() => undefined), response.status);
       if (response.status === 422) return { refusal };
       throw new ExplainedError(`The clients were not quoted: ${refusal}`);
     });

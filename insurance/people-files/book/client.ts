@@ -8,6 +8,9 @@ export type Household = Pick<
   'zipCode' | 'county' | 'income' | 'previousIncome' | 'householdSize' | 'people'
 >;
 
+/** An income of less than this is more likely for a month. */
+export const minLikelyYearly = 10_000;
+
 /** A medical policy for the year to renew for. */
 export interface NewPolicy {
   readonly isCanceled: boolean;
@@ -40,6 +43,8 @@ export interface Client {
   /** The file's own ID for the client or the household, or empty. Never a Social Security number. */
   readonly id: string;
   readonly phone: string;
+  /** The numbers and the first word of the street address, which tell whether two rows have the same one. */
+  readonly street?: string;
   /** A tag such as `es`; empty if unknown. */
   readonly language: string;
   /** The broker's own. */

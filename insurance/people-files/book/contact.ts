@@ -45,6 +45,7 @@ export function readContact(rows: readonly [CensusRow, ...CensusRow[]]) {
     name: head.name || id,
     id,
     phone: first('phone', 'phone#2', 'phone#3'),
+    ...(head.person.street && { street: head.person.street }),
     language: toLanguageTag(first('language')),
     notes: maskSecrets([...new Set(list('notes'))].filter((text) => !isStandIn(text)).join(' ')),
   };

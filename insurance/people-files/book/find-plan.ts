@@ -51,7 +51,9 @@ export function createPlanFinder(planYear: number, ask: (request: QuoteRequest) 
     const [plan, ...others] = exact ? [exact] : findHiosId(id) ? [] : findByName(previousPlans, wanted);
     const named = `"${id}"${wanted.insurer && !findHiosId(id) ? ` from ${wanted.insurer}` : ''}`;
     if (plan === undefined)
-      return { refusal: `${named} is not among the stored ${planYear - 1} health plans in ${countyName}.` };
+      return {
+        refusal: `${named} is not among the stored ${planYear - 1} health plans in ${countyName}. Check the plan and the ZIP code.`,
+      };
     if (others.length === 0) return plan;
     const choices = [plan, ...others]
       .slice(0, maxNamed)

@@ -3,6 +3,7 @@
 import { toMonthAndDay } from '../../../src/lib/days.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
+import { toMoney } from '../../rules/care/cost-sharing.ts';
 import { describeWithoutGap } from '../../rules/enrollment/calendar-words.ts';
 import { type Day, toYear } from '../../rules/enrollment/days.ts';
 import { describeJobPlan, findCheaperOffer } from '../../rules/quote/job-plan.ts';
@@ -17,6 +18,7 @@ import {
 import { losesPlan } from '../../rules/renewal/switching.ts';
 import { join } from '../../rules/sentences.ts';
 import { medicareAge } from '../../rules/subsidy/programs.ts';
+import { minLikelyYearly } from './client.ts';
 import { describeDeclining } from './decline-ichra.ts';
 import {
   describeAutoRenewed,
@@ -76,9 +78,15 @@ export const listRenewalContradictions = ({ autoRenewed, request, quote }: Renew
     ? compareRenewed(autoRenewed?.netPremium, quote.renewal)
     : [];
 
+const listLowIncome = ({ request }: Renewed): string[] =>
+  request?.income && request.income < minLikelyYearly
+    ? [`The income is read as ${toMoney(request.income)} a year. Check that it is not for a month.`]
+    : [];
+
 /** Returns why the file may have been misread for a client who was quoted all the same. */
 export const listDoubts = (row: Renewed): string[] => [
   ...(row.client.remarks ?? []),
+  ...listLowIncome(row),
   ...listContradictions(row),
   ...listRenewalContradictions(row),
 ];

@@ -5,6 +5,7 @@ import type { Row } from '../../sheets/row.ts';
 import type { CensusTable } from '../census/census-table.ts';
 import { readHeaderUnit, readUnitCell } from '../census/offer-cells.ts';
 import { hoursPerYear, readPay } from '../census/values.ts';
+import { minLikelyYearly } from './client.ts';
 
 const columnUnits = { income: 1, yearlyPay: 1, monthlyPay: 12, pay: 1, previousIncome: 1 };
 type IncomeColumn = keyof typeof columnUnits;
@@ -12,8 +13,6 @@ type IncomeColumn = keyof typeof columnUnits;
 /** In the order in which they count. */
 export const incomeColumns = ['income', 'yearlyPay', 'monthlyPay', 'pay'] as const;
 
-/** Less than this is more likely for a month. */
-const minLikelyYearly = 10_000;
 /** Less than this is more likely in thousands. */
 const minYearly = 1_000;
 

@@ -4,7 +4,7 @@ import { count } from '../../../src/lib/count.ts';
 import { findNow } from '../../../src/lib/days.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { splitVariant, toShownId, variantLabels } from '../../../src/plan/id.ts';
-import { toMoney } from '../../rules/care/cost-sharing.ts';
+import type { Note } from '../../../src/plan/types.ts';
 import { nameMonths } from '../../rules/care/months.ts';
 import { fromCents, toCents } from '../../rules/money.ts';
 import { describeSource, mergeSources, noteDifferences, warnIfYearIsOver } from '../../rules/quote/source.ts';
@@ -22,9 +22,6 @@ import {
   listDoubts,
 } from './groups.ts';
 import { findActivePolicy, findIncrease, findNewPremium, type Renewals, type Renewed } from './renew-book.ts';
-
-/** Less than this may have been meant for a month. */
-const lowIncome = 10_000;
 
 /** Such as `Silver 94 to Silver 87`; undefined if the variant stays. */
 function describeVariantChange({ quote }: Renewed): string | undefined {
@@ -67,6 +64,10 @@ const generalNotes = [
 /** These name an immigration status as a possible reason, so no client's row or proposal has them. */
 export const revealingNotes = ['not-credit-eligible', 'credit-capped'];
 
+/** A young client's premium may be so low that there is no credit on either side of the income limit. */
+export const gainsNothing = ({ code, values }: Note): boolean =>
+  code === 'over-income-limit' && values?.['credit'] === 0;
+
 /** Returns what the broker must know about one client's figures. */
 export function listRemarks(row: Renewed): string[] {
   const { quote, request, problems } = row;
@@ -79,7 +80,6 @@ export function listRemarks(row: Renewed): string[] {
     ...listDoubts(row),
     ...(renewal === undefined || renewal.status === 'same-plan' ? [] : [renewal.detail]),
     ...(income === undefined ? ['The file has no income, so these are full prices.'] : []),
-    ...(income && income < lowIncome ? [`The income is read as ${toMoney(income)} a year.`] : []),
     ...(elsewhere.length > 0
       ? [
           `Not in the premium, because a public program probably covers them: age ${elsewhere.map(({ age }) => age).join(', ')}.`,
@@ -91,7 +91,7 @@ export function listRemarks(row: Renewed): string[] {
         ]
       : []),
     ...[...(renewal?.notes ?? []), ...assumptions]
-      .filter(({ code }) => !generalNotes.includes(code) && !revealingNotes.includes(code))
+      .filter((note) => ![...generalNotes, ...revealingNotes].includes(note.code) && !gainsNothing(note))
       .map(({ text }) => text),
   ];
 }

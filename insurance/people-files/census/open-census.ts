@@ -19,7 +19,7 @@ import {
 import { findCensusHeader } from './header-rows.ts';
 import { type Review, ReviewError } from './review.ts';
 import { reviewColumn } from './review-column.ts';
-import { createHider } from './secrets.ts';
+import { createHider, type Hide } from './secrets.ts';
 
 export interface Corrections {
   readonly given?: readonly Correction[];
@@ -61,7 +61,14 @@ export async function openCensus(
   const beginnings = found.flatMap(({ beginning }) => beginning.map((cells) => cells.map(textOf)));
   const remembered = beginnings.flatMap((texts) => findSaved(saved, texts)?.corrections ?? []);
   const corrections = mergeCorrections(remembered, given);
-  const reading = { purpose, day, corrections, hide: createHider() };
+  const hider = createHider();
+  let hasSecrets = false;
+  const hide: Hide = (text, isInSecretColumn) => {
+    const kept = hider(text, isInSecretColumn);
+    hasSecrets ||= kept !== text;
+    return kept;
+  };
+  const reading = { purpose, day, corrections, hide };
   const all: CensusTable[] = [];
   for (const table of found) {
     const header = findCensusHeader(table, corrections);
@@ -83,6 +90,7 @@ export async function openCensus(
     headers: first.header.texts,
     corrections,
     usesSaved: remembered.length > 0,
+    mayHaveSecrets: hasSecrets || all.length < found.length,
     columns: tables.flatMap((table) => table.columns.map((column) => reviewColumn(column, table))),
   });
   const stop = (message: string): never => {

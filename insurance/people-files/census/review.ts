@@ -34,6 +34,8 @@ export interface Review extends SavedCorrections {
   readonly columns: readonly ReviewedColumn[];
   /** Whether some corrections were saved ones. */
   readonly usesSaved: boolean;
+  /** Whether the file has Social Security numbers or the like, or a sheet that was not searched for them. */
+  readonly mayHaveSecrets?: boolean;
 }
 
 /** Someone who is in the file, but not in the result. */

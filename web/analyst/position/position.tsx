@@ -1,4 +1,5 @@
 import { describeSource } from '../../../insurance/rules/quote/source.ts';
+import { catastrophicAgeLimit } from '../../../insurance/rules/rating/eligibility.ts';
 import { count } from '../../../src/lib/count.ts';
 import { toMetal } from '../../../src/plan/kind.ts';
 import type { MarketPositions } from '../../../src/plan/types.ts';
@@ -108,6 +109,13 @@ function Results({ query, choice, options, positions, stored }: Chosen & Found) 
     ]);
   if (all.length === 0 && source === undefined && !options.storedStates.includes(state))
     return <p class="card part">No plans are loaded for {place}, although insurers may sell them there.</p>;
+  if (all.length === 0 && toMetal(choice.metal) === 'catastrophic' && age >= catastrophicAgeLimit)
+    return (
+      <p class="card part">
+        Catastrophic plans are for people under {catastrophicAgeLimit}, unless they have an exemption. Choose
+        a younger age to compare them.
+      </p>
+    );
   if (all.length === 0) {
     return (
       <p class="card part">

@@ -1,6 +1,7 @@
 import type { MarketPositions, Position } from '../../../src/plan/types.ts';
 import { parseQuery } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
+import { isPublished } from '../../session.ts';
 import { Metal, toPremium } from '../../ui/parts.tsx';
 import { describeGap, describeReach, listChanges, nameArea, nameOf, type Row } from './rows.ts';
 
@@ -11,6 +12,21 @@ const toPercent = (percent: number) =>
   (percent / 100).toLocaleString('en-US', { style: 'percent', minimumFractionDigits: 1, signDisplay });
 
 const toRange = (min: string, max: string) => (min === max ? min : `${min} to ${max}`);
+
+/** A published site shows a plan only in a quote, which needs a county in which the plan is certainly sold. */
+function toPlanHref(
+  { plan, position }: Row,
+  { market, planYear, age, ratingAreas }: MarketPositions,
+): string | undefined {
+  if (!isPublished) return toHref({ list: 'all', plan: plan.objectId }, parseQuery());
+  const [county] = ratingAreas.find(({ ratingArea }) => ratingArea === position?.ratingArea)?.counties ?? [];
+  if (county === undefined || !position?.isWholeArea || market !== 'individual') return undefined;
+  const exchange = plan.variant === '00' ? 'any' : '';
+  return toHref(
+    { county, age: `${age}`, planYear: `${planYear}`, exchange, plan: plan.objectId },
+    parseQuery(),
+  );
+}
 
 export function PositionTable(props: { readonly rows: readonly Row[]; readonly positions: MarketPositions }) {
   const { market, planYear } = props.positions;
@@ -34,11 +50,12 @@ export function PositionTable(props: { readonly rows: readonly Row[]; readonly p
           {props.rows.map((row) => {
             const { plan, position, stored } = row;
             const { premium, rank, rankedCount, aboveLowest, aboveBenchmark: above } = position ?? {};
+            const href = toPlanHref(row, props.positions);
             const unknown = premium === undefined ? '–' : 'Unknown';
             return (
               <tr key={`${plan.objectId} ${position?.ratingArea} ${premium}`}>
                 <th scope="row">
-                  <a href={toHref({ list: 'all', plan: plan.objectId }, parseQuery())}>{nameOf(plan)}</a>
+                  {href === undefined ? nameOf(plan) : <a href={href}>{nameOf(plan)}</a>}
                   <span class="about row">
                     <Metal level={plan.metalLevel} variant={plan.variant} />
                     <small>{[plan.issuer, plan.planType].filter(Boolean).join(' · ')}</small>

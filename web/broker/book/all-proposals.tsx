@@ -13,7 +13,7 @@ import { useAgency } from '../../ui/print/agency.ts';
 import { AgencyForm } from '../../ui/print/agency-form.tsx';
 import { nameClient } from '../clients/household.ts';
 import { Proposals } from './proposal.tsx';
-import type { Work } from './use-renewals.ts';
+import type { Entry, Work } from './use-renewals.ts';
 
 /** A browser's print preview takes minutes for more. */
 const maxPages = 250;
@@ -27,9 +27,11 @@ function Pages({ query, work: { groups } }: { readonly query: Query; readonly wo
   const letterhead = useAgency();
   useEffect(focusContent, []);
   const chosen = groups.find(({ name }) => query.has('group', name));
-  const all = (chosen?.entries ?? groups.flatMap(({ entries }) => entries)).filter(
+  const waiting = (chosen?.entries ?? groups.flatMap(({ entries }) => entries)).filter(
     ({ row }) => !row.enrolled,
   );
+  const missing = waiting.filter(({ client }) => client.isMissing);
+  const all = waiting.filter(({ client }) => !client.isMissing);
   const unquoted = all.filter(({ row }) => row.quote === undefined);
   const stacks = inGroups(
     all.filter(({ row }) => row.quote !== undefined),
@@ -74,13 +76,25 @@ function Pages({ query, work: { groups } }: { readonly query: Query; readonly wo
           />
         )}
         <AgencyForm of={letterhead} />
-        {unquoted.length > 0 && (
-          <section>
-            <h2>{count(unquoted.length, 'client has', 'clients have')} no quote, and no page</h2>
-            <Long of={unquoted}>{({ client }) => <small key={client.key}>{nameClient(client)}</small>}</Long>
-          </section>
-        )}
+        <Skipped
+          of={unquoted}
+          title={`${count(unquoted.length, 'client has', 'clients have')} no quote, and no page`}
+        />
+        <Skipped
+          of={missing}
+          title={`${count(missing.length, 'client is', 'clients are')} no longer in your export, and left out`}
+        />
       </aside>
     </div>
+  );
+}
+
+function Skipped({ of: entries, title }: { readonly of: readonly Entry[]; readonly title: string }) {
+  if (entries.length === 0) return null;
+  return (
+    <section>
+      <h2>{title}</h2>
+      <Long of={entries}>{({ client }) => <small key={client.key}>{nameClient(client)}</small>}</Long>
+    </section>
   );
 }

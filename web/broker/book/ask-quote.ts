@@ -1,5 +1,5 @@
 import type { AskQuote } from '../../../insurance/people-files/book/renew-book.ts';
-import { describeProblem } from '../../../src/lib/describe-problem.ts';
+import { describeRefusal } from '../../../insurance/people-files/refusals.ts';
 import { client, take } from '../../api.ts';
 import { openClient } from '../../client.ts';
 import { readOrg } from '../../organization.ts';
@@ -20,7 +20,7 @@ export function createAsker(signal: AbortSignal): AskQuote {
       : openClient(org).http.POST('/v1/quotes', { body, signal }));
     const { status } = answer.response;
     return status === 422 || status === 400
-      ? { refusal: describeProblem(answer.error, status) }
+      ? { refusal: describeRefusal(answer.error, status) }
       : await take(Promise.resolve(answer));
   });
   return async (body) => {

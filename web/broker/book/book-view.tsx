@@ -6,7 +6,7 @@ import { Note } from '../../ui/note.tsx';
 import { useTitle } from '../../ui/parts.tsx';
 import { findClient } from '../clients/household.ts';
 import { ImportForm, useImport } from '../clients/import-form.tsx';
-import { EarlierClients, Forget, StorageFault } from '../clients/list-notes.tsx';
+import { EarlierClients, Forget, KeepQuestion, StorageFault } from '../clients/list-notes.tsx';
 import { SaveForm } from '../clients/save-form.tsx';
 import { type OpenList, useList } from '../clients/use-list.ts';
 import { AllProposals } from './all-proposals.tsx';
@@ -27,7 +27,12 @@ export function BookView(props: {
   const [status, setStatus] = useState('');
   if (hasPlace(query)) return <Save query={query} open={open} onSaved={setStatus} download={download} />;
   if (open.list.clients.length > 0)
-    return <Book query={query} open={open} importing={importing} status={status} />;
+    return (
+      <>
+        <Book query={query} open={open} importing={importing} status={status} />
+        <KeepQuestion open={open} />
+      </>
+    );
   return (
     <>
       <Band

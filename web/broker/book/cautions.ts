@@ -1,6 +1,6 @@
 /** What else a proposal must say: above the plans if it could change a decision, and otherwise in the small print. */
 
-import { revealingNotes } from '../../../insurance/people-files/book/report.ts';
+import { gainsNothing, revealingNotes } from '../../../insurance/people-files/book/report.ts';
 import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
 import type { Change } from '../../../insurance/rules/renewal/conclusion.ts';
 import { join, type Sentence } from '../../../insurance/rules/sentences.ts';
@@ -65,7 +65,7 @@ const urgent = [
 export function listCautions(clientCase: Case): string {
   const { quote, conclusion, declining } = clientCase;
   const { subsidy, assumptions, planYear } = quote;
-  const notes = assumptions.filter(({ code }) => urgent.includes(code));
+  const notes = assumptions.filter((note) => urgent.includes(note.code) && !gainsNothing(note));
   const warnings = [say.yearWarning(planYear, toDate(clientCase.today))];
   if (conclusion?.isAllMedicare) return join(...warnings);
   const isExplained = notes.some(({ code }) => code === 'over-income-limit' || code === 'under-income-floor');

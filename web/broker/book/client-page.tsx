@@ -15,6 +15,7 @@ import { useAgency } from '../../ui/print/agency.ts';
 import { AgencyForm } from '../../ui/print/agency-form.tsx';
 import { NameField } from '../../ui/print/name-field.tsx';
 import { changeClient, removeClients } from '../clients/changes.ts';
+import { OpenDoubts } from '../clients/doubt-question.tsx';
 import {
   findContact,
   findEarlierCredit,
@@ -29,6 +30,8 @@ import { Action, StorageFault } from '../clients/list-notes.tsx';
 import type { OpenList } from '../clients/use-list.ts';
 import { Phone } from './client-table.tsx';
 import { CorrectionForm } from './correction-form.tsx';
+import { DoneButton } from './done-button.tsx';
+import { JoinForm } from './join-form.tsx';
 import { Proposals } from './proposal.tsx';
 import { useRenewal, type Work } from './use-renewals.ts';
 import { findNext, listCalls } from './work.ts';
@@ -49,7 +52,9 @@ export function ClientPage({ client, query, open, work }: Props) {
   const [wantsForm, setWantsForm] = useState(false);
   const letterhead = useAgency();
   useEffect(focusContent, []);
-  const change = (changes: Partial<SavedClient>) => open.change((list) => changeClient(list, key, changes));
+  const [opened] = useState(client);
+  const change = (changes: Partial<SavedClient>) =>
+    open.change((list) => changeClient(list, key, changes, opened));
   const { phone, language } = findContact(client);
   const next = work && findNext(listCalls(work.groups, query.get('group')), key);
   const finish = () => {
@@ -87,13 +92,12 @@ export function ClientPage({ client, query, open, work }: Props) {
               <Icon of="print" /> Print
             </button>
           )}
-          <button class="go" type="button" onClick={finish}>
-            {next ? 'Done, next client' : 'Done'} <Icon of="right" />
-          </button>
+          <DoneButton hasNext={next !== undefined} onDone={finish} />
         </span>
       </div>
       <StorageFault open={open} />
       <div class="sheets">
+        <OpenDoubts open={open} about={client} />
         {entry && !hasPaper && (
           <h1>{entry.row.enrolled ? 'This client has enrolled.' : 'This client has no proposal yet.'}</h1>
         )}
@@ -122,12 +126,7 @@ export function ClientPage({ client, query, open, work }: Props) {
           </button>
         )}
         {hasPaper && <AgencyForm of={letterhead} />}
-        <NameField
-          id="phone"
-          label="Client’s phone"
-          value={client.phone ?? phone}
-          onInput={(phone) => change({ phone })}
-        />
+        <NameField id="phone" label="Client’s phone" value={phone} onInput={(phone) => change({ phone })} />
         <Field for="notes" label="Your notes">
           <textarea
             id="notes"
@@ -138,6 +137,7 @@ export function ClientPage({ client, query, open, work }: Props) {
           />
           {client.listed?.notes && <small>From the file: {client.listed.notes}</small>}
         </Field>
+        {(client.isMissing || client.listed === undefined) && <JoinForm client={client} open={open} />}
         <Actions client={client} open={open} row={entry?.row} />
       </aside>
     </div>

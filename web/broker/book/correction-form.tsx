@@ -7,14 +7,29 @@ import { readAmount, toAmountAttributes } from '../../ui/amount.ts';
 import { Field } from '../../ui/field.tsx';
 import { Note } from '../../ui/note.tsx';
 import { type Correction, correctClient, findAgeIn, nobody, readCorrection } from '../clients/correction.ts';
+import { listOpenProblems } from '../clients/household.ts';
 import type { SavedClient } from '../clients/list.ts';
 import { Action } from '../clients/list-notes.tsx';
-import type { Resident } from '../clients/merge.ts';
+import type { Resident, Topic } from '../clients/merge.ts';
 import type { OpenList } from '../clients/use-list.ts';
 import { createAsker } from './ask-quote.ts';
 
 const maxPeople = 20;
 const relationshipNames = { self: 'Client', spouse: 'Spouse', dependent: 'Dependent' } as const;
+
+const topicsByField: Readonly<Record<string, Topic>> = {
+  zipCode: 'address',
+  householdSize: 'household size',
+  income: 'income',
+  previousIncome: 'previous income',
+  plan: 'plan',
+};
+
+/** Returns undefined for what no quote can do without. */
+function nameAcceptance(topic: Topic | undefined): string | undefined {
+  if (topic === undefined) return 'I have checked this. Quote this client with only the people below.';
+  return topic === 'address' || topic === 'people' ? undefined : `Quote without the ${topic}`;
+}
 
 const toDigits = (typed: string): string => `${readAmount(typed) ?? ''}`;
 
@@ -53,9 +68,18 @@ export function CorrectionForm(props: {
   useEffect(() => void (problems.length === 0 && form.current?.querySelector('input')?.focus()), []);
   const { residents } = draft;
   const change = (changes: Partial<Correction>) => setDraft({ ...draft, ...changes });
-  const bind = (name: Exclude<keyof Correction, 'residents'>, more: Partial<Correction> = {}) => ({
+  const unresolved = listOpenProblems(client, planYear);
+  const accept = (key: string, isOn: boolean) =>
+    change({ accepted: isOn ? [...draft.accepted, key] : draft.accepted.filter((each) => each !== key) });
+  const bind = (
+    name: Exclude<keyof Correction, 'residents' | 'accepted'>,
+    more: Partial<Correction> = {},
+  ) => ({
     id: `correct-${name}`,
     value: draft[name],
+    'aria-invalid':
+      draft[name] === '' &&
+      unresolved.some(({ topic }) => topic !== undefined && topic === topicsByField[name]),
     onInput: (event: { currentTarget: HTMLInputElement }) =>
       change({ [name]: event.currentTarget.value, ...more }),
   });
@@ -76,11 +100,25 @@ export function CorrectionForm(props: {
       }}
     >
       <h2 id="correction">Correct the household</h2>
-      {problems.map((text) => (
-        <Note key={text} isWarning>
-          {text}
-        </Note>
-      ))}
+      {problems.map((text) => {
+        const problem = unresolved.find((each) => each.text === text);
+        const label = problem && nameAcceptance(problem.topic);
+        return (
+          <Note key={text} isWarning>
+            {text}
+            {label && (
+              <label class="check">
+                <input
+                  type="checkbox"
+                  checked={draft.accepted.includes(problem.key)}
+                  onChange={({ currentTarget }) => accept(problem.key, currentTarget.checked)}
+                />
+                {label}
+              </label>
+            )}
+          </Note>
+        );
+      })}
       {client.listed?.sharesWith && (
         <Note text="This household has another policy. Make the same correction for that client." />
       )}
@@ -188,6 +226,7 @@ function PersonFields(props: {
           min={0}
           max={120}
           disabled={member.birthDate !== undefined}
+          aria-invalid={Number.isNaN(person.age)}
           value={Number.isNaN(person.age) ? '' : person.age}
           onInput={({ currentTarget }) => change({ age: toNumber(currentTarget.value) ?? Number.NaN })}
         />

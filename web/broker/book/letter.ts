@@ -27,6 +27,7 @@ import {
   ruleTexts,
   urgeToApply,
 } from '../../ui/advice.ts';
+import { isReducedSilver } from './reduced-silver.ts';
 
 /** A client with a quote. */
 export interface Case {
@@ -45,6 +46,8 @@ export interface Case {
   readonly isContradicted?: boolean;
   readonly hasIchra?: boolean;
   readonly declining?: Renewed['declining'];
+  /** The best Silver 87 or 94, if the client qualifies and their renewal names none. */
+  readonly reducedSilver?: QuoteItem | undefined;
 }
 
 /** Returns undefined for a client without a quote. */
@@ -88,8 +91,24 @@ export interface Shown {
 
 const maxPlans = 3;
 
-/** Returns the successor, the plan that the conclusion is about, and one from another insurer. */
-export function listPlans({ quote: { renewal, picks = [] }, conclusion, isCanceled }: Case): Shown[] {
+/** Returns the plans to show. One is called the lowest in its worst case only if no other on the page is lower. */
+export function listPlans(clientCase: Case): Shown[] {
+  const plans = choosePlans(clientCase);
+  const lowest = Math.min(...plans.map(({ item }) => item.worstCase ?? Infinity));
+  return plans.map((plan) =>
+    plan.tag === t(ruleTexts.worstCaseNearLowestCost) && plan.item.worstCase !== lowest
+      ? { ...plan, tag: t('Low expected cost') }
+      : plan,
+  );
+}
+
+/** Returns the successor, the plan that the conclusion is about, and a reduced silver plan or one from another insurer. */
+function choosePlans({
+  quote: { renewal, picks = [] },
+  conclusion,
+  isCanceled,
+  reducedSilver,
+}: Case): Shown[] {
   if (renewal === undefined || conclusion === undefined)
     return picks.map(({ item, lowest }) => ({
       item,
@@ -102,7 +121,7 @@ export function listPlans({ quote: { renewal, picks = [] }, conclusion, isCancel
   if (conclusion.isAllMedicare) return [];
   const [first] = conclusion.options;
   const rank = (option: Option) => (option === first ? 0 : option.item.issuer === first?.item.issuer ? 2 : 1);
-  return [
+  const all = [
     ...(renewal.item
       ? [
           {
@@ -115,7 +134,12 @@ export function listPlans({ quote: { renewal, picks = [] }, conclusion, isCancel
     ...conclusion.options
       .toSorted((a, b) => rank(a) - rank(b))
       .map((option) => ({ item: option.item, tag: nameOption(option) })),
-  ].slice(0, maxPlans);
+  ];
+  const shown = all.slice(0, maxPlans);
+  const silver =
+    all.find(({ item }) => isReducedSilver(item)) ??
+    (reducedSilver && { item: reducedSilver, tag: t(pickTexts.reducedSilver) });
+  return silver === undefined || shown.includes(silver) ? shown : [...shown.slice(0, maxPlans - 1), silver];
 }
 
 function describeOption({ option, saving }: Conclusion): Sentence {

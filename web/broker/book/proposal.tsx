@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import { findToday } from '../../../src/lib/days.ts';
-import type { QuotePerson } from '../../../src/plan/types.ts';
+import type { QuoteItem, QuotePerson } from '../../../src/plan/types.ts';
 import { useLoaded } from '../../api.ts';
 import { english, type Words } from '../../messages/english.ts';
 import { chooseLanguage, listAges, loadWords, say, speak, t } from '../../messages/language.ts';
@@ -17,13 +17,17 @@ import { PlanRow } from '../../ui/plan-row.tsx';
 import type { Agency } from '../../ui/print/agency.ts';
 import { NextStep, Paper } from '../../ui/print/paper.tsx';
 import { findContact } from '../clients/household.ts';
+import { createAsker } from './ask-quote.ts';
 import { Benefits } from './benefits.tsx';
 import { listAssumptions, listCautions } from './cautions.ts';
 import { type Case, isBeforeCredit, listPlans, openLetter, type Shown, toCase } from './letter.ts';
 import { describeNextStep } from './next-step.ts';
+import { findReducedSilver } from './reduced-silver.ts';
 import type { Entry } from './use-renewals.ts';
 
 const findLanguage = ({ client }: Entry): string => chooseLanguage([findContact(client).language]);
+
+const toRequestKey = ({ row }: Entry): string => JSON.stringify(row.request);
 
 /** The screen shows only the first. */
 export function Proposals({
@@ -34,11 +38,17 @@ export function Proposals({
   readonly agency: Agency;
 }) {
   const tags = [...new Set(entries.map(findLanguage))].sort();
-  const loaded = useLoaded(() => Promise.all(tags.map(loadWords)), `${tags}`);
+  const load = async (signal: AbortSignal) => {
+    const ask = createAsker(signal);
+    const silver = new Map<string, QuoteItem | undefined>();
+    for (const entry of entries) silver.set(toRequestKey(entry), await findReducedSilver(entry.row, ask));
+    return { all: await Promise.all(tags.map(loadWords)), silver };
+  };
+  const loaded = useLoaded(load, `${tags} ${entries.map(toRequestKey)}`);
   const today = findToday();
   return (
     <Loaded of={loaded}>
-      {(all) =>
+      {({ all, silver }) =>
         entries.map((entry, at) => {
           const words = all.find(({ language }) => language === findLanguage(entry));
           const clientCase = toCase(entry.row, today);
@@ -46,7 +56,12 @@ export function Proposals({
             words &&
             clientCase && (
               <InLanguage key={entry.client.key} words={words}>
-                <Proposal of={clientCase} name={entry.row.client.name} agency={agency} isPrintOnly={at > 0} />
+                <Proposal
+                  of={{ ...clientCase, reducedSilver: silver.get(toRequestKey(entry)) }}
+                  name={entry.row.client.name}
+                  agency={agency}
+                  isPrintOnly={at > 0}
+                />
               </InLanguage>
             )
           );

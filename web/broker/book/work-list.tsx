@@ -15,6 +15,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { Long } from '../../ui/long.tsx';
 import { Note } from '../../ui/note.tsx';
 import { Link, Loaded } from '../../ui/parts.tsx';
+import { OpenDoubts } from '../clients/doubt-question.tsx';
 import { findContact, nameClient } from '../clients/household.ts';
 import { ImportForm, type useImport } from '../clients/import-form.tsx';
 import {
@@ -22,7 +23,7 @@ import {
   DownloadCopy,
   EarlierClients,
   Forget,
-  KeepQuestion,
+  KeepNote,
   MissingClients,
   NewYear,
   StorageFault,
@@ -175,10 +176,11 @@ export function WorkList(props: Props) {
         </nav>
         <div class="notes">
           <StorageFault open={open} />
-          <KeepQuestion open={open} />
+          <KeepNote open={open} />
           <EarlierClients open={open} />
           <NewYear open={open} planYear={importing.newYear} />
           <MissingClients open={open} />
+          {importing.pending === undefined && <OpenDoubts open={open} />}
           {importing.isOpen && <ImportForm of={importing} open={open} />}
           <p role="status">
             {isSearching ? `${count(found, 'client')} found.` : importing.status || props.status}

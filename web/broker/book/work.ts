@@ -3,8 +3,9 @@ import { needsCall } from '../../../insurance/people-files/book/groups.ts';
 import { toWords } from '../../../insurance/rules/care/benefits.ts';
 import { findContact, nameClient } from '../clients/household.ts';
 import type { SavedClient } from '../clients/list.ts';
-import { toDigits } from '../clients/match.ts';
 import type { Entry, WorkGroup } from './use-renewals.ts';
+
+const toDigits = (phone: string): string => phone.replaceAll(/\D/g, '');
 
 /** Finds the beginnings of the words of a name, or any part of a phone number. */
 export function isFound(client: SavedClient, search: string): boolean {

@@ -3,7 +3,8 @@ import { toAmountAttributes } from '../../ui/amount.ts';
 import { Field } from '../../ui/field.tsx';
 import { FilePicker } from '../spreadsheet/file-picker.tsx';
 import { toSource } from '../spreadsheet/source.ts';
-import type { Inputs, Place, Share } from './inputs.ts';
+import type { Inputs, Share } from './entered.ts';
+import type { Place } from './inputs.ts';
 
 const example = new File([exampleText], 'example-census.csv', { type: 'text/csv' });
 const exampleZipCode = '77002';

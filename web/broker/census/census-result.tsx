@@ -39,7 +39,11 @@ interface Props {
 }
 
 /** The conclusion, and what to do with it. */
-export function ResultBand({ report, canPrint }: { readonly report: Report; readonly canPrint: boolean }) {
+export function ResultBand({
+  report,
+  proposed,
+  canPrint,
+}: Omit<Props, 'onPropose'> & { readonly canPrint: boolean }) {
   const missing = listMissing(report).length;
   const actions = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -48,7 +52,7 @@ export function ResultBand({ report, canPrint }: { readonly report: Report; read
     heading?.focus();
   }, []);
   return (
-    <Band {...concludeQuote(report)}>
+    <Band {...concludeQuote(report, proposed.length > 0 ? proposed : undefined)}>
       <div class="row employer-actions" ref={actions}>
         {canPrint && (
           <button type="button" class="go" onClick={() => print()}>

@@ -1,4 +1,6 @@
+import { useEffect, useLayoutEffect } from 'preact/hooks';
 import type { Report } from '../../../insurance/people-files/census/report.ts';
+import { toShownId } from '../../../src/plan/id.ts';
 import type { GroupQuoteItem } from '../../../src/plan/types.ts';
 import { toReason, useLoaded } from '../../api.ts';
 import { Band } from '../../ui/band.tsx';
@@ -6,10 +8,10 @@ import { Note } from '../../ui/note.tsx';
 import { useTitle } from '../../ui/parts.tsx';
 import { ColumnReview } from '../spreadsheet/column-review.tsx';
 import { createKept } from '../spreadsheet/kept.ts';
-import type { Source } from '../spreadsheet/source.ts';
 import { CensusForm } from './census-form.tsx';
 import { CensusResult, ResultBand } from './census-result.tsx';
-import { firstInputs, type Inputs, type Place, quoteCensus, readFile, toReadingKey } from './inputs.ts';
+import { type Entered, type Inputs, readTabCopy, writeTabCopy } from './entered.ts';
+import { firstInputs, type Place, quoteCensus, readFile, toReadingKey } from './inputs.ts';
 import { EmployerProposal, maxProposed } from './proposal.tsx';
 
 interface Outcome {
@@ -18,22 +20,28 @@ interface Outcome {
   readonly error?: string;
 }
 
-interface State {
-  readonly inputs: Inputs;
+interface State extends Entered {
   readonly counties?: { readonly place: string; readonly all: readonly Place[] };
   /** Each change makes new inputs, so no result is ever shown beside other ones. */
   readonly outcomes: WeakMap<Inputs, Outcome>;
-  /** The IDs of the plans for the proposal, once the broker has chosen. */
-  readonly proposed?: readonly string[] | undefined;
-  readonly employer: string;
+  /** Whether the page was reloaded with a quote, which must be asked for again. */
+  readonly isResumed: boolean;
 }
 
-const useCensus = createKept<State>({ inputs: firstInputs, outcomes: new WeakMap(), employer: '' });
+const { isQuoted = false, ...resumed } = readTabCopy() ?? {};
+
+const useCensus = createKept<State>({
+  inputs: firstInputs,
+  outcomes: new WeakMap(),
+  employer: '',
+  isResumed: isQuoted,
+  ...resumed,
+});
 
 /** Quotes an employer's census. The file is read in this browser, and is in neither the address nor the history. */
 export function CensusView() {
   useTitle('Employers');
-  const [{ inputs, counties, outcomes, proposed, employer }, update] = useCensus();
+  const [{ inputs, counties, outcomes, proposed, employer, isResumed }, update] = useCensus();
   const { source } = inputs;
   const { isBusy = false, report, error } = outcomes.get(inputs) ?? {};
   const change = (changes: Partial<Inputs>) => {
@@ -51,6 +59,16 @@ export function CensusView() {
       show({ error: toReason(failure) });
     }
   };
+  const read = useLoaded(async () => source && readFile(inputs, source), toReadingKey(inputs));
+  useLayoutEffect(
+    () => writeTabCopy({ inputs, proposed, employer }, isResumed || isBusy || report !== undefined),
+    [inputs, proposed, employer, isBusy, report, read.value],
+  );
+  useEffect(() => {
+    if (!isResumed) return;
+    void submit();
+    update({ isResumed: false });
+  }, []);
   const plans = listProposed(report, proposed);
   const canPrint = plans.length > 0 || report?.quote.minimumAllowance !== undefined;
   return (
@@ -61,7 +79,7 @@ export function CensusView() {
           text="Names and dates of birth stay in this browser. The census is gone when you close this tab."
         />
       ) : (
-        <ResultBand report={report} canPrint={canPrint} />
+        <ResultBand report={report} proposed={plans} canPrint={canPrint} />
       )}
       <CensusForm
         inputs={inputs}
@@ -88,28 +106,24 @@ export function CensusView() {
         <CensusResult
           report={report}
           proposed={plans}
-          onPropose={(chosen) => update({ proposed: chosen.map(({ objectId }) => objectId) })}
+          onPropose={(chosen) => update({ proposed: chosen.map(({ objectId }) => toShownId(objectId)) })}
         />
       )}
       {source !== undefined && (
-        <Review inputs={inputs} source={source} onChange={(source) => change({ source })} />
+        <ColumnReview
+          of={{ ...read, value: read.value }}
+          source={source}
+          purpose={inputs.kind}
+          onChange={(source) => change({ source })}
+        />
       )}
     </>
   );
 }
 
-/** Until the broker chooses, these are the plans with the lowest premiums. */
+/** Until the broker chooses, or if this quote has none of their choices, these are the plans with the lowest premiums. */
 function listProposed(report: Report | undefined, ids: State['proposed']): GroupQuoteItem[] {
   const all = report?.quote.items?.filter(({ shares }) => shares) ?? [];
-  return all.filter(({ objectId }) => ids?.includes(objectId) ?? true).slice(0, maxProposed);
-}
-
-function Review(props: {
-  readonly inputs: Inputs;
-  readonly source: Source;
-  readonly onChange: (source: Source) => void;
-}) {
-  const { inputs, source, onChange } = props;
-  const read = useLoaded(() => readFile(inputs, source), toReadingKey(inputs));
-  return <ColumnReview of={read} source={source} purpose={inputs.kind} onChange={onChange} />;
+  const chosen = all.filter(({ objectId }) => ids?.includes(toShownId(objectId)));
+  return (chosen.length > 0 || ids?.length === 0 ? chosen : all).slice(0, maxProposed);
 }

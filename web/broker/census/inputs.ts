@@ -1,6 +1,7 @@
-/** What a broker enters for an employer, and the quote for it. */
+/** Reads an employer's census, and asks for its quote. */
 import type { Report } from '../../../insurance/people-files/census/report.ts';
 import { type Terms, toGroupRequest } from '../../../insurance/people-files/census/terms.ts';
+import { describeRefusal } from '../../../insurance/people-files/refusals.ts';
 import type { components } from '../../../src/routes/generated/types.ts';
 import { client, findPlaces, take } from '../../api.ts';
 import { readAmount } from '../../ui/amount.ts';
@@ -8,25 +9,9 @@ import { askWorker } from '../../ui/worker/ask.ts';
 import type { Tasks } from '../../ui/worker/tasks.ts';
 import { oncePerKey } from '../spreadsheet/kept.ts';
 import { type Source, toSpreadsheet } from '../spreadsheet/source.ts';
+import { allowInTabCopy, type Inputs, type Share } from './entered.ts';
 
 export type Place = components['schemas']['Place'];
-
-export interface Share {
-  readonly number: string;
-  readonly unit: string;
-}
-
-/** As typed. */
-export interface Inputs {
-  readonly source?: Source;
-  readonly kind: Terms['kind'];
-  readonly effectiveDate: string;
-  readonly allowance: string;
-  readonly place: string;
-  readonly county: string;
-  readonly employee: Share;
-  readonly dependents: Share;
-}
 
 const today = new Date();
 
@@ -48,9 +33,11 @@ const once = oncePerKey<ReturnType<Tasks['census']>>();
 
 export function readFile(inputs: Inputs, source: Source) {
   const effectiveDate = inputs.effectiveDate || firstInputs.effectiveDate;
-  return once(toReadingKey(inputs), () =>
-    askWorker('census', { ...toSpreadsheet(source), kind: inputs.kind, effectiveDate }),
-  );
+  return once(toReadingKey(inputs), async () => {
+    const read = await askWorker('census', { ...toSpreadsheet(source), kind: inputs.kind, effectiveDate });
+    if ('review' in read && !read.review.mayHaveSecrets) await allowInTabCopy(source.file);
+    return read;
+  });
 }
 
 /** Returns undefined if the census needs a decision, which its review then shows. */
@@ -64,8 +51,9 @@ export async function quoteCensus(
     throw new Error('First choose the correct text below, so that names are read correctly.');
   if (census === undefined || 'stop' in census) return undefined;
   const terms = await findTerms(inputs, offerCounties);
-  const quote = await take(client.POST('/v1/group-quotes', { body: toGroupRequest(census, terms) }));
-  return { census, terms, quote };
+  const answer = await client.POST('/v1/group-quotes', { body: toGroupRequest(census, terms) });
+  if (answer.response.status === 422) throw new Error(describeRefusal(answer.error, 422));
+  return { census, terms, quote: await take(Promise.resolve(answer)) };
 }
 
 async function findTerms(inputs: Inputs, offerCounties: (places: readonly Place[]) => void): Promise<Terms> {

@@ -1,8 +1,9 @@
 import { expect, test } from 'bun:test';
-import { addList, changeClient, saveHousehold } from './changes.ts';
+import { changeClient, saveHousehold } from './changes.ts';
 import { toClient } from './household.ts';
 import { empty, importRows, now, plan } from './list.fixture.ts';
 import { parseList, writeList } from './list.ts';
+import { addList } from './update.ts';
 
 const row = (name: string, birth: string, phone = '', rest = `77004,38000,${plan}`) =>
   `"${name}",${birth},${phone},${rest}`;
@@ -19,10 +20,10 @@ test('a newer export keeps the broker’s work, removes nobody, and says what di
   const before = saveHousehold(worked, undefined, 'By Hand', saved('zipCode=77004&age=30'));
   const { list, added, changed, missing } = await importRows(before, [
     row('Kim New', '1/2/1990', '', `77036,20000,${plan}`),
-    row('Pat Peña', '3/4/1970', '7135550199', `77004,41000,${plan}`),
+    row('Pat Peña', '3/4/1970', '7135550100', `77009,41000,${plan}`),
   ]);
   expect([names(added), names(missing)]).toEqual([['Kim New'], ['Sam Lee']]);
-  expect(changed).toMatchObject([{ client: { key: 1 }, facts: ['income', 'phone'] }]);
+  expect(changed).toMatchObject([{ client: { key: 1 }, facts: ['income', 'address'] }]);
   expect(names(list.clients)).toEqual(['Pat Peña', 'Sam Lee', 'By Hand', 'Kim New']);
   expect(list.clients[0]).toMatchObject({ doneFor: 2027, notes: 'Call after 5' });
   expect(toClient(list.clients[0], 2027).household.income).toBe(41_000);
@@ -53,14 +54,20 @@ test('the same export changes nothing, even with clients who have no name', asyn
 });
 
 test.each([
-  ['the name written another way', row('PENA, Pat', '3/4/1970', '', `77009,21000,${plan}`), true],
-  ['a move and a new number', row('Pat Peña', '3/4/1970', '2145550100', `75204,38000,${plan}`), true],
-  ['a namesake who was born a day later', row('Pat Peña', '3/5/1970', '7135550100'), false],
-  ['a new name', row('Pat Ruiz', '3/4/1970', '(713) 555-0100'), true],
-  ['a child of the same name and phone', row('Pat Peña', '3/4/1999', '7135550100'), false],
-  ['a spouse with the same phone', row('Jo Peña', '7/8/1971', '7135550100'), false],
-])('an import decides whether a row is a known client, given %s', async (_, other, isSame) => {
-  expect((await importRows(worked, [other])).added.length === 0).toBe(isSame);
+  ['the name written another way', row('PENA, Pat', '3/4/1970', '', `77004,21000,${plan}`), 'same'],
+  ['a new name', row('Pat Ruiz', '3/4/1970', '(713) 555-0100'), 'same'],
+  ['a move and a new number', row('Pat Peña', '3/4/1970', '2145550100', `75204,38000,${plan}`), 'doubtful'],
+  ['a namesake who was born a day later', row('Pat Peña', '3/5/1970', '7135550100'), 'doubtful'],
+  ['a child of the same name and phone', row('Pat Peña', '3/4/1999', '7135550100'), 'doubtful'],
+  ['a spouse with the same phone', row('Jo Peña', '7/8/1971', '7135550100'), 'doubtful'],
+  [
+    'a namesake with nothing else in common',
+    row('Pat Peña', '7/8/1991', '2145550100', `75204,21000,${plan}`),
+    'different',
+  ],
+])('an import decides whether a row is a known client, given %s', async (_, other, verdict) => {
+  const [added] = (await importRows(worked, [other])).added;
+  expect(added === undefined ? 'same' : added.mayBe ? 'doubtful' : 'different').toBe(verdict);
 });
 
 test('a client who could be either of two namesakes gets the work of neither', async () => {
@@ -85,7 +92,7 @@ test.each([
     const header = `ID,Client,${column},ZIP,Income,Current plan`;
     const number = (...rows: string[]) => rows.map((row, at) => `${at + 1},${row},${30 + at}000,${plan}`);
     const { list } = await importRows(empty, number(`Al,${one},77004`, `Al,${other},77009`), header);
-    const newer = number(`Bo,${third},77036`, `Al,${one},77081`, `Al,${other},75204`);
+    const newer = number(`Bo,${third},77036`, `Al,${one},77004`, `Al,${other},77009`);
     const { clients } = (await importRows(list, newer, header)).list;
     expect(clients.map(({ listed }) => listed.id)).toEqual(['2', '3', '1']);
   },

@@ -7,6 +7,7 @@ import { changeClient, saveHousehold } from './changes.ts';
 import { findFacts } from './household.ts';
 import type { ClientList, SavedClient } from './list.ts';
 import { listResidents, type Resident } from './merge.ts';
+import { listAccepted } from './problems.ts';
 
 export interface Correction {
   readonly name: string;
@@ -18,6 +19,8 @@ export interface Correction {
   /** Its ID at the insurer, or its name. */
   readonly plan: string;
   readonly residents: readonly (Resident & { readonly hasJobOffer?: boolean })[];
+  /** The keys of the export's problems despite which the broker wants a quote. */
+  readonly accepted: readonly string[];
 }
 
 export const nobody: Resident = { person: { age: Number.NaN, care: defaultCare }, member: { name: '' } };
@@ -44,6 +47,7 @@ export function readCorrection(client: SavedClient, planYear: number): Correctio
     householdSize: query.get('householdSize') ?? '',
     plan: toShownId(query.get('currentPlan') ?? ''),
     residents: residents.length > 0 ? residents : [nobody],
+    accepted: listAccepted(client),
   };
 }
 
@@ -57,7 +61,7 @@ export function correctClient(
   const { planYear } = list;
   const client = list.clients.find((each) => each.key === key);
   if (client === undefined) return list;
-  const { zipCode, county, residents } = correction;
+  const { zipCode, county, residents, accepted } = correction;
   const before = findFacts(client, planYear).query;
   const shopper = readShopper(before);
   const income = toNumber(correction.income);
@@ -75,7 +79,7 @@ export function correctClient(
   const isSamePlan = plan === toShownId(before.get('currentPlan') ?? '');
   const query = toQuery({ ...changes, zipCode, county, ...(!isSamePlan && { currentPlan: plan }) }, before);
   const members = residents.map(({ member }) => member);
-  const saved = { query: `${query}`, savedOn: today, planYear, members, conflicts: [] };
+  const saved = { query: `${query}`, savedOn: today, planYear, members, conflicts: [], accepted };
   return changeClient(saveHousehold(list, key, name, saved), key, {
     ownName: name === client.name ? undefined : name,
   });

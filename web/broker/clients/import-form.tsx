@@ -7,14 +7,15 @@ import { count } from '../../../src/lib/count.ts';
 import { findToday } from '../../../src/lib/days.ts';
 import { toReason, useLoaded } from '../../api.ts';
 import { Field } from '../../ui/field.tsx';
-import { Long } from '../../ui/long.tsx';
 import { askWorker } from '../../ui/worker/ask.ts';
 import { ColumnReview } from '../spreadsheet/column-review.tsx';
 import { FilePicker } from '../spreadsheet/file-picker.tsx';
 import { type Source, toSource, toSpreadsheet } from '../spreadsheet/source.ts';
-import { type Difference, importBook, importCopy, type Update } from './changes.ts';
-import { nameClient } from './household.ts';
+import { toId } from './id.ts';
 import { type ClientList, readCopy } from './list.ts';
+import { Preview } from './preview.tsx';
+import type { Change } from './storage.ts';
+import { importBook, importCopy, type Update } from './update.ts';
 import type { OpenList } from './use-list.ts';
 import { useNewYear } from './use-new-year.ts';
 
@@ -32,6 +33,8 @@ interface Pending {
 interface State {
   readonly year?: string;
   readonly source?: Source | undefined;
+  /** A hash of the source's contents. */
+  readonly fileId?: string;
   readonly copy?: Pending | undefined;
   /** Whether the form is shown above a list. */
   readonly isOpen?: boolean;
@@ -41,11 +44,14 @@ interface State {
   readonly error?: string;
 }
 
-const describeUpdate = ({ added, changed, missing }: Update): string =>
-  `${count(added.length, 'client')} added, ${changed.length} changed${missing.length > 0 ? `, ${missing.length} no longer in the file` : ''}.`;
-
 const describeRead = ({ file, clients, leftOut }: Book): string =>
   `${count(clients.length, 'client')} read from ${file}.${leftOut.length > 0 ? ` ${leftOut.length} left out, for the reasons below the list.` : ''}`;
+
+/** The end of a workbook has the checksums of all its parts, and no export of 10,000 clients is longer than this. */
+const maxHashedBytes = 20_000_000;
+
+const hashFile = async (file: File): Promise<string> =>
+  toId(file.size, await file.slice(-maxHashedBytes).text());
 
 export function useImport(open: OpenList) {
   const newYear = useNewYear(open.list);
@@ -67,20 +73,25 @@ export function useImport(open: OpenList) {
   const pending = useMemo((): Pending | undefined => {
     if (book === undefined || source === undefined) return state.copy;
     const today = findToday();
-    return { file: source.file, apply: (list) => importBook(list, book, today), summary: describeRead(book) };
+    return {
+      file: source.file,
+      apply: (list) => importBook(list, book, today, state.fileId),
+      summary: describeRead(book),
+    };
   }, [book, source, state.copy]);
-  const take = ({ apply }: Pending, status: string) => {
-    open.change((list) => apply(list).list);
+  const take = (apply: Change, status: string) => {
+    open.change(apply);
     change({ taken: book ?? taken, copy: undefined, isOpen: false, status });
   };
   const isEmpty = open.list.clients.length === 0;
   useEffect(() => {
-    if (pending !== undefined && isEmpty) take(pending, pending.summary);
+    if (pending !== undefined && isEmpty) take((list) => pending.apply(list).list, pending.summary);
   }, [pending]);
   const choose = async (file: File) => {
     const nothing = { source: undefined, copy: undefined };
-    if (!/\.json$/i.test(file.name)) return change({ ...nothing, year, source: toSource(file) });
     try {
+      if (!/\.json$/i.test(file.name))
+        return change({ ...nothing, year, source: toSource(file), fileId: await hashFile(file) });
       const other = await readCopy(file, new Date());
       const summary = `${count(other.clients.length, 'client')} added from ${file.name}.`;
       return change({
@@ -131,7 +142,14 @@ export function ImportForm({ of: importing, open }: Props) {
           {error}
         </p>
       )}
-      {!isEmpty && pending !== undefined && <Preview of={importing} open={open} pending={pending} />}
+      {!isEmpty && pending !== undefined && (
+        <Preview
+          key={source?.version ?? pending.summary}
+          list={open.list}
+          apply={pending.apply}
+          onApply={importing.take}
+        />
+      )}
       {!isEmpty && (
         <button
           class="link"
@@ -155,36 +173,5 @@ function Review({ of: { read, change }, source }: Pick<Props, 'of'> & { readonly
       purpose="book"
       onChange={(source) => change({ source })}
     />
-  );
-}
-
-function Preview({ of: importing, open, pending }: Props & { readonly pending: Pending }) {
-  const update = useMemo(() => pending.apply(open.list), [open.list, pending]);
-  const describe = ({ client, facts }: Difference) => `${nameClient(client)}: ${facts.join(', ')}`;
-  const parts = {
-    Added: update.added.map(nameClient),
-    Changed: update.changed.map(describe),
-    'Different in the file, but your change stays': update.conflicts.map(describe),
-    'No longer in the file': update.missing.map(nameClient),
-  };
-  return (
-    <div class="preview">
-      <h2>{describeUpdate(update)}</h2>
-      <p>Nobody is deleted. What is done, your notes, and your changes to households all stay.</p>
-      {Object.entries(parts).map(
-        ([title, lines]) =>
-          lines.length > 0 && (
-            <details key={title} open={lines.length <= 10}>
-              <summary>
-                {title}: {lines.length}
-              </summary>
-              <Long of={lines}>{(line, at) => <p key={at}>{line}</p>}</Long>
-            </details>
-          ),
-      )}
-      <button class="go" type="button" onClick={() => importing.take(pending, describeUpdate(update))}>
-        Apply the update
-      </button>
-    </div>
   );
 }

@@ -1,13 +1,16 @@
 /** What a broker must know or decide about the list itself. */
+import { useState } from 'preact/hooks';
 import { count } from '../../../src/lib/count.ts';
 import { parseQuery } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
+import { markTabWork } from '../../tab-work.ts';
 import { Long } from '../../ui/long.tsx';
 import { Note } from '../../ui/note.tsx';
 import { saveFile } from '../../ui/worker/ask.ts';
 import { keepMissing, removeClients } from './changes.ts';
+import { listDoubts } from './doubts.ts';
 import { type ClientList, writeList } from './list.ts';
-import type { OpenList } from './use-list.ts';
+import { hasTabWork, isForAccount, type OpenList } from './use-list.ts';
 
 interface Props {
   readonly open: OpenList;
@@ -22,7 +25,10 @@ export function Action({ text, onClick }: { readonly text: string; readonly onCl
 }
 
 export function DownloadCopy({ list }: { readonly list: ClientList }) {
-  const save = () => saveFile(new Blob([writeList(list)], { type: 'application/json' }), 'clients.json');
+  const save = () => {
+    saveFile(new Blob([writeList(list)], { type: 'application/json' }), 'clients.json');
+    markTabWork(false);
+  };
   return <Action text="Download a copy" onClick={save} />;
 }
 
@@ -46,12 +52,51 @@ export function StorageFault({ open }: Props) {
   );
 }
 
-export function KeepQuestion({ open }: Props) {
+export const keepingRisk = isForAccount
+  ? 'Other accounts don’t see it, but it is stored on this computer without encryption.'
+  : 'Anyone who uses this browser can then see it.';
+
+const keep = (open: OpenList) => open.change((list) => list, true);
+
+export function KeepNote({ open }: Props) {
   if (open.isKept || open.fault !== undefined) return null;
   return (
-    <Note text="This list is gone when you close this tab or sign out. If you keep it, anyone who uses this browser can see it.">
-      <Action text="Keep it in this browser" onClick={() => open.change((list) => list, true)} />
+    <Note text={`This list is gone when you close this tab or sign out, unless you keep it. ${keepingRisk}`}>
+      <Action text="Keep it in this browser" onClick={() => keep(open)} />
     </Note>
+  );
+}
+
+/** The answer "only in this tab" holds until the page is loaded again. */
+let hasDeclined = false;
+
+/**
+ * Asks at the broker's first edit whether to keep the list. It is pinned to the window, so that it neither moves the field
+ * in which they are typing nor takes the focus.
+ */
+export function KeepQuestion({ open }: Props) {
+  const [, setDeclined] = useState(hasDeclined);
+  if (hasDeclined || open.fault !== undefined || !hasTabWork(open)) return null;
+  const decline = () => {
+    hasDeclined = true;
+    setDeclined(true);
+  };
+  return (
+    <div role="alert" class="keep-question screen">
+      <Note
+        isWarning
+        text={`Keep your work after this tab closes? The list may hold notes on health. ${keepingRisk}`}
+      >
+        <span class="row">
+          <button type="button" onClick={() => keep(open)}>
+            Yes, keep it
+          </button>
+          <button type="button" onClick={decline}>
+            No, only in this tab
+          </button>
+        </span>
+      </Note>
+    </div>
   );
 }
 
@@ -67,7 +112,9 @@ export function NewYear({ open, planYear }: Props & { readonly planYear: number 
 }
 
 export function MissingClients({ open }: Props) {
-  const missing = open.list.clients.filter(({ isMissing }) => isMissing);
+  // Whoever may be in the file under another name must not be deleted with their notes.
+  const inDoubt = new Set(listDoubts(open.list).flatMap(({ known, added }) => [known, added]));
+  const missing = open.list.clients.filter((client) => client.isMissing && !inDoubt.has(client));
   if (missing.length === 0) return null;
   const keys = new Set(missing.map(({ key }) => key));
   const remove = () =>
@@ -77,7 +124,7 @@ export function MissingClients({ open }: Props) {
     <Note
       text={`${count(missing.length, 'client is', 'clients are')} no longer in your export. They are marked in the list.`}
     >
-      <Action text="Keep them" onClick={() => open.change(keepMissing)} />{' '}
+      <Action text="Keep them" onClick={() => open.change((list) => keepMissing(list, keys))} />{' '}
       <Action text="Delete them" onClick={remove} />
     </Note>
   );
@@ -86,22 +133,26 @@ export function MissingClients({ open }: Props) {
 export function EarlierClients({ open: { earlier, act } }: Props) {
   if (earlier === undefined) return null;
   const remove = () =>
-    confirm('Delete the clients of the earlier version? This cannot be undone.') &&
+    confirm('Delete the clients of that other list? This cannot be undone.') &&
     act((store) => store.deleteEarlier());
   if (earlier === 'damaged')
     return (
-      <Note isWarning text="The clients of an earlier version are damaged, and cannot be opened.">
+      <Note isWarning text="Another list in this browser is damaged, and cannot be opened.">
         <Action text="Delete these" onClick={remove} />
       </Note>
     );
   return (
     <Note
-      text={`An earlier version saved ${count(earlier.clients.length, 'client')} for all sites of this host. Moving them here keeps this whole list in this browser.`}
+      text={
+        isForAccount
+          ? `This browser has a list of ${count(earlier.clients.length, 'client')} that belongs to no account. If it is yours, move it here. If it was kept in this browser, this whole list then is.`
+          : `An earlier version saved ${count(earlier.clients.length, 'client')} for all sites of this host. Moving them here keeps this whole list in this browser.`
+      }
     >
       <Action text="Move to this list" onClick={() => act((store) => store.moveEarlier())} />{' '}
       <Action text="Delete these" onClick={remove} />
       <p class="row">
-        <Long of={earlier.clients}>
+        <Long of={isForAccount ? [] : earlier.clients}>
           {({ key, name, saved }) => (
             <a key={key} href={toHref({}, parseQuery(saved?.query))}>
               {name}

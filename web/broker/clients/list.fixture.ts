@@ -1,6 +1,6 @@
 import { readBook } from '../../../insurance/people-files/book/read-book.ts';
-import { importBook } from './changes.ts';
 import { startList } from './list.ts';
+import { importBook } from './update.ts';
 
 export const now = new Date(2026, 10, 27);
 export const empty = startList(now);

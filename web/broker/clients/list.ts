@@ -21,6 +21,8 @@ export interface Listed extends Omit<Client, 'name' | 'coverageEnds' | 'househol
   readonly importedOn?: string | undefined;
   /** How many exports have replaced the first one. It orders those of one day. */
   readonly revision?: number | undefined;
+  /** A hash of the file's contents. It shows that the same file is read again. */
+  readonly fileId?: string | undefined;
 }
 
 /** Something that the broker has changed and a later export has changed too, or a new error in that export. */
@@ -39,7 +41,14 @@ export interface Saved {
   readonly versions?: readonly string[] | undefined;
   /** The conflicts that the broker has not reviewed yet. */
   readonly conflicts?: readonly Conflict[] | undefined;
+  /** The export's problems despite which the broker wants a quote. */
+  readonly accepted?: readonly string[] | undefined;
 }
+
+/** What a broker enters for a client. */
+export type WorkField = 'ownName' | 'phone' | 'language' | 'notes' | 'doneFor' | 'saved';
+
+type Edits = { readonly [Field in WorkField]?: readonly string[] | undefined };
 
 /** An export replaces `name` and `listed`. The rest is the broker's own, and takes precedence. */
 export interface SavedClient {
@@ -51,6 +60,7 @@ export interface SavedClient {
   readonly ownName?: string | undefined;
   readonly listed?: Listed | undefined;
   readonly saved?: Saved | undefined;
+  /** Empty if the broker has removed the export's. */
   readonly phone?: string | undefined;
   readonly language?: string | undefined;
   readonly notes?: string | undefined;
@@ -58,6 +68,10 @@ export interface SavedClient {
   readonly doneFor?: number | undefined;
   /** Whether the latest export lacked this client, and the broker has not decided what to do. */
   readonly isMissing?: boolean | undefined;
+  /** The IDs of earlier clients who may be the same person, until the broker decides. */
+  readonly mayBe?: readonly string[] | undefined;
+  /** The IDs of each field's edits. See `own-work.ts`. */
+  readonly edits?: Edits | undefined;
 }
 
 export interface ClientList {
@@ -126,12 +140,15 @@ type Sharing = NonNullable<Client['sharesWith']>[number];
 
 const members = each(fields<Member>({ name: text, birthDate: optional(day) }));
 
+const texts = optional(each(text));
+
 const readSaved = fields<Saved>({
   query: text,
   savedOn: day,
   planYear: optional(whole),
   members: optional(members),
-  versions: optional(each(text)),
+  versions: texts,
+  accepted: texts,
   conflicts: optional(each(oneOf<Conflict>([...topicNames, 'problems']))),
 });
 
@@ -141,6 +158,7 @@ export const readListed = fields<Listed>({
   row: whole,
   id: text,
   phone: text,
+  street: optional(text),
   language: text,
   notes: text,
   members,
@@ -171,6 +189,7 @@ export const readListed = fields<Listed>({
   unreadable: optional(each(fields({ problem: text, column: text }))),
   importedOn: optional(day),
   revision: optional(whole),
+  fileId: optional(text),
 });
 
 const readCurrent = fields<ClientList>({
@@ -191,6 +210,17 @@ const readCurrent = fields<ClientList>({
       notes: optional(text),
       doneFor: optional(whole),
       isMissing: optional(flag),
+      mayBe: texts,
+      edits: optional(
+        fields<Edits>({
+          ownName: texts,
+          phone: texts,
+          language: texts,
+          notes: texts,
+          doneFor: texts,
+          saved: texts,
+        }),
+      ),
     }),
   ),
 });

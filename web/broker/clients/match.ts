@@ -1,122 +1,156 @@
-/**
- * Finds the same clients in two lists. People may move or change their number, but another date of birth is another person.
- * In doubt they are two, so that nobody gets someone else's notes or is marked as done.
- */
-
-import { toWords } from '../../../insurance/rules/care/benefits.ts';
+/** Pairs the clients of a list with those of an export or a copy. Only a pair that leaves no doubt shares its notes. */
+import { type Person, toPhoneKey } from '../../../insurance/people-files/people/compare-people.ts';
+import { areRowNumbers } from '../../../insurance/people-files/people/ids.ts';
+import { splitName } from '../../../insurance/people-files/people/names.ts';
+import { type Alike, createPeopleIndex } from '../../../insurance/people-files/people/people-index.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
-import { findFacts, findYear } from './household.ts';
+import { findFacts } from './household.ts';
 import type { SavedClient } from './list.ts';
+import { listResidents, show } from './merge.ts';
 
-/** `Peña, Pat` is `pat pena`. */
-export const toPlainName = (name: string): string => toWords(name).sort().join(' ');
+export interface Matches {
+  /** The known client for each arriving one who certainly has one. */
+  readonly same: ReadonlyMap<SavedClient, SavedClient>;
+  /** For each of the others, the remaining known clients who may be the same person. */
+  readonly doubts: ReadonlyMap<SavedClient, readonly SavedClient[]>;
+}
 
-export const toDigits = (phone: string): string => phone.replaceAll(/\D/g, '');
+const listPhones = ({ phone = '', listed }: SavedClient): string[] =>
+  [...new Set([phone, listed?.phone ?? ''].map(toPhoneKey))].filter(Boolean);
 
-/** An empty fact is unknown. */
-function identify(client: SavedClient, version: Pick<SavedClient, 'name' | 'listed' | 'saved' | 'phone'>) {
-  const { name, listed, saved, phone } = version;
-  const planYear = findYear(version) ?? Number.NaN;
-  const { query, members } = findFacts(version, planYear);
-  /** From an age, so it may be one year off. `NaN` if it is unknown. */
-  const birthYear = planYear - Number(query.get('age') ?? Number.NaN);
-  const birthDate = (!Number.isNaN(birthYear) && members[0]?.birthDate) || '';
+/** A date such as `8/33/1970` is no day, but tells as much as one if the next export repeats it. */
+function findMistypedBirth({ listed }: Pick<SavedClient, 'listed'>): string {
+  const { problem = '' } = listed?.unreadable?.find(({ column }) => column === 'birth') ?? {};
+  return /"\d+\D\d+\D\d+"/.exec(problem)?.[0] ?? '';
+}
+
+function describeHolder(name: string, sources: Pick<SavedClient, 'listed' | 'saved'>, planYear: number) {
+  const facts = findFacts(sources, planYear);
+  const residents = listResidents(facts);
+  // A list of ages doesn't say whose the name is, and may be in any order.
+  const [holder] = residents[0]?.member.name
+    ? residents
+    : residents.sort((a, b) => b.person.age - a.person.age);
+  const isAgeKnown = holder !== undefined && !Number.isNaN(holder.person.age);
+  const income = show('income', facts);
   return {
-    client,
-    permanentId: client.id,
-    name: toPlainName(name),
-    id: listed?.id ?? '',
-    birthDate,
-    birthYear,
-    phone: toDigits(phone || (listed?.phone ?? '')).slice(-10),
-    zipCode: query.get('zipCode') ?? '',
-    everything: JSON.stringify([name, listed?.id, birthDate, listed?.query, listed?.planId, saved?.query]),
+    // A client without a name is shown by their ID.
+    name: splitName(name === sources.listed?.id ? '' : name),
+    birthDate: isAgeKnown ? (holder.member.birthDate ?? '') : findMistypedBirth(sources),
+    age: isAgeKnown ? holder.person.age : undefined,
+    zipCode: facts.query.get('zipCode') ?? '',
+    county: facts.query.get('county') ?? '',
+    policy: income && `${income} ${show('plan', facts)}`,
   };
 }
 
-type Identity = ReturnType<typeof identify>;
-
-/** The next export may repeat a typo, or have the broker's correction. */
-function listIdentities(client: SavedClient): Identity[] {
-  const { name, ownName, listed, saved, phone } = client;
-  if (listed === undefined) return [identify(client, { ...client, name: ownName || name })];
-  const inFile = identify(client, { name, listed });
-  if (!saved && !ownName && !phone) return [inFile];
-  const own = identify(client, { ...client, name: ownName || name });
-  // A household from the plan finder may have no date of birth.
-  return [inFile, { ...own, birthDate: own.birthDate || inFile.birthDate }];
-}
-
-type Rule = readonly (keyof Identity)[];
-
-/** Any number of clients may agree in these, and are then paired in their order. */
-const exactRules: readonly Rule[] = [['permanentId'], ['everything']];
-
-/** The surest first. The file's ID alone says nothing, because some exports just count their rows. */
-const rules: readonly Rule[] = [
-  ['id', 'name', 'birthDate'],
-  ['name', 'birthDate'],
-  ['id', 'name'],
-  ['id', 'birthDate'],
-  ['phone', 'birthDate'],
-  ['name', 'phone'],
-  ['name', 'zipCode'],
-  ['name'],
-];
-
-const differ = (one: string, other: string): boolean => one !== '' && other !== '' && one !== other;
-
-/** Such as a father and a son of one name, or namesakes who have nothing else in common. */
-function areOthers(one: Identity, other: Identity, rule: Rule): boolean {
-  const [a, b] = [one.client, other.client];
-  if (differ(one.birthDate, other.birthDate) || Math.abs(one.birthYear - other.birthYear) > 1) return true;
-  const areListed = a.listed !== undefined && b.listed !== undefined;
-  // Two households that were saved separately under one name both stay.
-  if (!areListed && differ(a.saved?.query ?? '', b.saved?.query ?? '')) return true;
-  const mayHaveMoved = areListed && one.birthYear === other.birthYear;
-  return rule.length === 1 && differ(one.zipCode, other.zipCode) && !mayHaveMoved;
-}
-
-/** Bounds the comparisons. A fact that more clients share tells nothing. */
-const maxAlike = 50;
-
-/** Returns the pairs in which each client could only be the other. */
-function pairAlike(arriving: readonly Identity[], known: readonly Identity[], rule: Rule) {
-  if (Math.max(arriving.length, known.length) > maxAlike) return [];
-  const pairs = arriving.flatMap((one) =>
-    known.filter((other) => !areOthers(one, other, rule)).map((other) => [one, other] as const),
+/** Returns each client as the export has them and as the broker has corrected them, because the next one may have either. */
+function describePeople(clients: readonly SavedClient[], planYear: number): Map<SavedClient, Person[]> {
+  const rows = clients.flatMap(({ listed }) => listed ?? []);
+  const lastRow = rows.reduce((last, { row }) => Math.max(last, row), 0);
+  const hasIds = !areRowNumbers(
+    rows.map(({ id }) => id),
+    lastRow,
   );
-  return pairs.filter(([one, other]) =>
-    pairs.every(([a, b]) => (a.client === one.client) === (b.client === other.client)),
-  );
+  const byPhone = groupBy(clients.flatMap(listPhones), (phone) => phone);
+  const describe = (client: SavedClient): Person[] => {
+    const { name, ownName, listed, saved } = client;
+    const phones = listPhones(client);
+    const contacts = {
+      id: hasIds ? (listed?.id.toLowerCase().replace(/^0+/, '') ?? '') : '',
+      phones,
+      street: listed?.street ?? '',
+      sharesPhone: phones.some((phone) => byPhone.get(phone)?.length !== 1),
+    };
+    const inFile = listed && { ...describeHolder(name, { listed }, planYear), ...contacts };
+    if (inFile && !saved && !ownName) return [inFile];
+    const own = describeHolder(ownName || name, client, planYear);
+    // A household from the plan finder may have no date of birth.
+    const birthDate = own.birthDate || (own.age === inFile?.age && inFile?.birthDate) || '';
+    return [inFile ?? [], { ...own, ...contacts, birthDate }].flat();
+  };
+  return new Map(clients.map((client) => [client, describe(client)]));
 }
 
-/** Returns the known client for each arriving one that has one. */
+const toRowOfFile = ({ listed }: SavedClient): string =>
+  listed?.fileId ? `${listed.fileId} ${listed.row}` : '';
+
+const toEverything = ({ name, listed, saved }: SavedClient): string =>
+  JSON.stringify(
+    listed ? [name, listed.phone, listed.members, listed.query, listed.planId] : [name, saved?.query],
+  );
+
+/** Returns the pairs with one key, in their order. An empty key pairs nobody. */
+function pairBy(
+  toKey: (client: SavedClient) => string,
+  known: readonly SavedClient[],
+  arriving: readonly SavedClient[],
+  isUnique = false,
+): [SavedClient, SavedClient][] {
+  const byKey = groupBy(known, toKey);
+  return [...groupBy(arriving, toKey)].flatMap(([key, alike]) => {
+    const others = byKey.get(key) ?? [];
+    if (key === '' || (isUnique && alike.length + others.length > 2)) return [];
+    return others.flatMap((other, at): [SavedClient, SavedClient][] =>
+      alike[at] ? [[alike[at], other]] : [],
+    );
+  });
+}
+
+/** Two households that were saved by hand under one name can't be merged without the broker. */
+const areSavedApart = (one: SavedClient, other: SavedClient): boolean =>
+  !one.listed && !other.listed && one.saved?.query !== other.saved?.query;
+
 export function matchClients(
   known: readonly SavedClient[],
   arriving: readonly SavedClient[],
-): Map<SavedClient, SavedClient> {
-  const [old, fresh] = [known.flatMap(listIdentities), arriving.flatMap(listIdentities)];
-  const matches = new Map<SavedClient, SavedClient>();
+  planYear: number,
+): Matches {
+  const same = new Map<SavedClient, SavedClient>();
   const taken = new Set<SavedClient>();
-  for (const rule of [...exactRules, ...rules]) {
-    const group = (identities: readonly Identity[], matched: { has(client: SavedClient): boolean }) =>
-      groupBy(
-        identities.filter((each) => !matched.has(each.client) && rule.every((name) => each[name])),
-        (each) => `${rule.map((name) => each[name])}`,
-      );
-    const candidates = group(old, taken);
-    for (const [facts, alike] of group(fresh, matches)) {
-      const others = candidates.get(facts) ?? [];
-      const pairs = exactRules.includes(rule)
-        ? alike.map((one, at) => [one, others[at]] as const)
-        : pairAlike(alike, others, rule);
-      for (const [{ client }, other] of pairs) {
-        if (other === undefined || matches.has(client) || taken.has(other.client)) continue;
-        matches.set(client, other.client);
-        taken.add(other.client);
-      }
+  const listRest = () =>
+    [known.filter((each) => !taken.has(each)), arriving.filter((each) => !same.has(each))] as const;
+  const accept = (pairs: readonly (readonly [SavedClient, SavedClient])[]) => {
+    for (const [client, other] of pairs) {
+      if (same.has(client) || taken.has(other)) continue;
+      same.set(client, other);
+      taken.add(other);
     }
-  }
-  return matches;
+  };
+  // A copy has the list's own IDs. A file that is read again has the same rows, whatever its columns now mean.
+  accept(pairBy(({ id }) => id, known, arriving));
+  accept(pairBy(toRowOfFile, ...listRest(), true));
+
+  const index = createPeopleIndex<SavedClient>('two times');
+  const [knownPeople, arrivingPeople] = [describePeople(known, planYear), describePeople(arriving, planYear)];
+  for (const [client, people] of knownPeople)
+    if (!taken.has(client)) for (const person of people) index.add(person, client);
+  const alike = new Map<SavedClient, Alike<SavedClient>[]>(
+    listRest()[1].map((client) => [client, index.find(...(arrivingPeople.get(client) ?? []))]),
+  );
+  const pairs = [...alike].flatMap(([client, found]) =>
+    found.flatMap(({ item, verdict }) =>
+      verdict === 'same' && !areSavedApart(client, item) ? [[client, item] as const] : [],
+    ),
+  );
+  const [byArriving, byKnown] = [groupBy(pairs, ([client]) => client), groupBy(pairs, ([, other]) => other)];
+  accept(
+    pairs.filter(
+      ([client, other]) => byArriving.get(client)?.length === 1 && byKnown.get(other)?.length === 1,
+    ),
+  );
+
+  // People who can't be told apart keep their places as long as none of them has changed.
+  const toFacts = (client: SavedClient) =>
+    `${(knownPeople.get(client) ?? arrivingPeople.get(client))?.[0]?.id} ${toEverything(client)}`;
+  const unchanged = new Map(pairBy(toFacts, ...listRest()));
+  accept(
+    [...unchanged].filter(([, other]) => (byKnown.get(other) ?? []).every(([rival]) => unchanged.has(rival))),
+  );
+
+  const doubts = listRest()[1].map(
+    (client) =>
+      [client, (alike.get(client) ?? []).flatMap(({ item }) => (taken.has(item) ? [] : item))] as const,
+  );
+  return { same, doubts: new Map(doubts) };
 }

@@ -11,7 +11,7 @@ import { Field } from '../../ui/field.tsx';
 import { findNamesakes, saveHousehold } from './changes.ts';
 import { findClient, findEarlierCredit, findQuery, findSavedYear, nameClient } from './household.ts';
 import type { Saved } from './list.ts';
-import { StorageFault } from './list-notes.tsx';
+import { keepingRisk, StorageFault } from './list-notes.tsx';
 import type { OpenList } from './use-list.ts';
 
 function describeHousehold(query: Query): string {
@@ -100,7 +100,7 @@ export function SaveForm(props: {
         </div>
         <small>
           {keeps
-            ? 'Saved clients stay in this browser, where anyone who uses it can see them.'
+            ? `Your list of clients stays in this browser. ${keepingRisk}`
             : 'Your list of clients is only in this tab, until you choose to keep it.'}
         </small>
       </form>

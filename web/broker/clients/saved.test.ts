@@ -1,13 +1,15 @@
 import { describe, expect, test } from 'bun:test';
 import { toQuery } from '../../address/query.ts';
-import { addList, changeClient, importCopy, saveHousehold } from './changes.ts';
+import { changeClient, saveHousehold } from './changes.ts';
 import { correctClient, findAgeIn, readCorrection } from './correction.ts';
 import { findQuery, toClient } from './household.ts';
 import { empty, importRows, now, plan } from './list.fixture.ts';
 import { parseList, writeList } from './list.ts';
+import { addList, importCopy } from './update.ts';
 
 const otherPlan = '98102TX0010002';
 const cells = {
+  'Client ID': 'K1',
   Client: 'Pat Peña',
   DOB: '3/4/1970',
   'Spouse DOB': '5/6/1975',
@@ -178,16 +180,18 @@ describe('a copy', () => {
   test('that was changed separately adds its changes, and says where yours stay', () => {
     const own = save(first, { drug: '0_11__', income: '45000' });
     const copy = save(first, { drug: '0_22__', income: '50000', householdSize: '3' });
-    const { list, changed, conflicts } = importCopy(own, copy);
-    expect([...changed, ...conflicts].map(({ facts }) => facts)).toEqual([
-      ['household', 'care and drugs'],
-      ['income'],
-    ]);
+    const { list, changed, choices } = importCopy(own, copy);
+    expect(changed).toMatchObject([{ facts: ['household', 'care and drugs'] }]);
+    expect(choices).toMatchObject([{ fact: 'income', own: '$45,000', copy: '$50,000' }]);
+    expect(read(changeClient(list, 1, choices[0].take)).household).toMatchObject({
+      income: 50_000,
+      householdSize: 3,
+    });
     expect([read(list).household, listDrugs(list)]).toMatchObject([
       { income: 45_000, householdSize: 3 },
       [['11', '22'], []],
     ]);
-    expect(importCopy(list, copy)).toMatchObject({ added: [], changed: [], conflicts: [] });
+    expect(importCopy(list, copy)).toMatchObject({ added: [], changed: [], choices: [] });
   });
 
   test("merges with the list in either direction, keeping the later export and the broker's edits", async () => {

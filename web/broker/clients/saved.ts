@@ -5,7 +5,8 @@
 import { findFacts, findSavedYear, listConflicts } from './household.ts';
 import { toId } from './id.ts';
 import type { Conflict, Listed, Saved, SavedClient } from './list.ts';
-import { findMembers, merge } from './merge.ts';
+import { findMembers, merge, type Topic } from './merge.ts';
+import { listAccepted, listProblemKeys } from './problems.ts';
 
 /** Returns the next version of a client's saved household. */
 export function toNextVersion(client: Pick<SavedClient, 'listed' | 'saved'>, next: Saved): Saved {
@@ -14,15 +15,17 @@ export function toNextVersion(client: Pick<SavedClient, 'listed' | 'saved'>, nex
   const conflicts = listConflicts(client, planYear);
   const members =
     next.members ?? findMembers(findFacts({ saved: next }, planYear).query, findFacts(client, planYear));
-  return { conflicts, ...next, members, versions: [...versions, toId(versions.at(-1), next)] };
+  return {
+    conflicts,
+    accepted: listAccepted(client),
+    ...next,
+    members,
+    versions: [...versions, toId(versions.at(-1), next)],
+  };
 }
 
-/** A problem is the same one in another file or row. */
-const toProblems = (listed: Listed | undefined): string[] =>
-  listed?.problems.map((text) => text.replace(listed.file, '').replaceAll(/row \d+/g, '')) ?? [];
-
 const toInput = (listed: Listed | undefined): string =>
-  JSON.stringify([listed?.planYear, listed?.query, listed?.planId, listed?.members, toProblems(listed)]);
+  JSON.stringify([listed?.planYear, listed?.query, listed?.planId, listed?.members, listProblemKeys(listed)]);
 
 /** Returns the client's saved household with the same changes on top of a newer export. */
 export function rebase(client: SavedClient, listed: Listed | undefined): Saved | undefined {
@@ -35,18 +38,28 @@ export function rebase(client: SavedClient, listed: Listed | undefined): Saved |
     findFacts({ listed }, planYear),
     problems.length > 0,
   );
-  const known = toProblems(client.listed);
+  const known = listProblemKeys(client.listed);
   const conflicts = new Set<Conflict>([...listConflicts(client, planYear), ...merged.conflicts]);
-  if (toProblems(listed).some((text) => !known.includes(text))) conflicts.add('problems');
-  return { ...saved, query: `${merged.query}`, members: merged.members, planYear, conflicts: [...conflicts] };
+  if (listProblemKeys(listed).some((text) => !known.includes(text))) conflicts.add('problems');
+  return {
+    ...saved,
+    query: `${merged.query}`,
+    members: merged.members,
+    planYear,
+    conflicts: [...conflicts],
+    accepted: listAccepted(client),
+  };
 }
 
 const descendsFrom = (one: Saved, { versions = [] }: Saved): boolean =>
   versions.length > 0 && versions.every((version) => one.versions?.includes(version));
 
 /** Combines a client's saved household with that in a copy of the list. Both must be on top of this export. */
-export function combine(own: Saved | undefined, copy: Saved | undefined, listed: Listed | undefined) {
-  if (own === undefined || copy === undefined) return { saved: own ?? copy, conflicts: [] };
+export function combine(
+  own: Saved,
+  copy: Saved,
+  listed: Listed | undefined,
+): { saved: Saved; conflicts: Topic[] } {
   if (descendsFrom(own, copy)) return { saved: own, conflicts: [] };
   if (descendsFrom(copy, own)) return { saved: copy, conflicts: [] };
   if (own.query === copy.query && !own.versions && !copy.versions) return { saved: own, conflicts: [] };

@@ -57,6 +57,18 @@ test('a client keeps their ID when their tab’s list joins another, and while i
   expect([listIds(other), new Set(ids).size]).toEqual([ids, 2]);
 });
 
+test('each account has its own list, and one without an account moves only on request', () => {
+  const [site, tab] = [makeStorage(), makeStorage()];
+  openTab(site, tab).change(add('Al'), true);
+  const [alice, bob] = ['alice', 'bob'].map((name) =>
+    createStore(name, (place) => (place === 'tab' ? tab : site), 'list'),
+  );
+  expect([names(alice), alice.read().earlier.clients.length]).toEqual([[], 1]);
+  alice.moveEarlier();
+  expect([names(alice), alice.read().isKept]).toEqual([['Al'], true]);
+  expect([names(bob), bob.read().earlier]).toEqual([[], undefined]);
+});
+
 test('full browser storage is reported, and the change is stored once there is room', () => {
   const site = makeStorage();
   const store = openTab(site);

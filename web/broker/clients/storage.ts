@@ -4,8 +4,8 @@
  * stored stays in memory and is tried again with the next one. A list that cannot be read is never overwritten.
  */
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import { addList } from './changes.ts';
 import { type ClientList, parseList, startList, writeList } from './list.ts';
+import { addList } from './update.ts';
 
 export type Change = (list: ClientList) => ClientList;
 
@@ -17,19 +17,24 @@ export interface Stored {
   readonly isKept: boolean;
   /** Why the latest changes are not stored. */
   readonly fault: string | undefined;
-  /** A list of version 1, which is stored once for all sites of a host. Its clients could belong to any of them. */
+  /** A list that could be anyone's: one without an account, or one of version 1, which all sites of a host share. */
   readonly earlier: ClientList | 'damaged' | undefined;
 }
 
-const earlierName = 'planbase-clients';
+const firstVersionName = 'planbase-clients';
+
+type Place = 'tab' | 'site';
 
 const toFault = (error: unknown): string =>
   error instanceof ExplainedError
     ? `This browser has a list that cannot be opened, and that is left as it is. ${error.message}`
     : 'This browser’s storage is blocked or full.';
 
-/** @param open throws if the browser denies access */
-export function createStore(name: string, open: (place: 'tab' | 'site') => BrowserStorage) {
+/**
+ * @param open throws if the browser denies access
+ * @param sharedName of the list of whoever is not signed in
+ */
+export function createStore(name: string, open: (place: Place) => BrowserStorage, sharedName = name) {
   let unsaved: Change[] = [];
   let writeFault: string | undefined;
   let wantsKept = false;
@@ -55,9 +60,18 @@ export function createStore(name: string, open: (place: 'tab' | 'site') => Brows
     }
   }
 
+  function findEarlier(): readonly [Place, string] {
+    const shared =
+      name === sharedName
+        ? undefined
+        : (['tab', 'site'] as const).find((place) => open(place).getItem(sharedName) !== null);
+    return shared === undefined ? ['site', firstVersionName] : [shared, sharedName];
+  }
+
   function readEarlier(): Stored['earlier'] {
     try {
-      const list = parseList(open('site').getItem(earlierName) ?? '[]', new Date());
+      const [place, earlierName] = findEarlier();
+      const list = parseList(open(place).getItem(earlierName) ?? '[]', new Date());
       return list.clients.length > 0 ? list : undefined;
     } catch (error) {
       return error instanceof ExplainedError ? 'damaged' : undefined;
@@ -105,7 +119,11 @@ export function createStore(name: string, open: (place: 'tab' | 'site') => Brows
     return write();
   }
 
-  const deleteEarlier = () => attempt(() => open('site').removeItem(earlierName));
+  const deleteEarlier = () =>
+    attempt(() => {
+      const [place, earlierName] = findEarlier();
+      open(place).removeItem(earlierName);
+    });
 
   return {
     read(): Stored {
@@ -117,7 +135,8 @@ export function createStore(name: string, open: (place: 'tab' | 'site') => Brows
     /** The old list is deleted only after the new one is stored. */
     moveEarlier(): void {
       const earlier = readEarlier();
-      if (typeof earlier === 'object' && change((list) => addList(list, earlier), true)) deleteEarlier();
+      if (typeof earlier !== 'object') return;
+      if (change((list) => addList(list, earlier), findEarlier()[0] === 'site')) deleteEarlier();
     },
     forget(): void {
       unsaved = [];

@@ -1,10 +1,23 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { toAccountStorageName } from '../../session.ts';
 import { toStorageName } from '../../site.ts';
+import { markTabWork } from '../../tab-work.ts';
+import { hasWork } from './own-work.ts';
 import { createStore, type Store, type Stored } from './storage.ts';
 
-const store = createStore(toStorageName('clients'), (place) =>
-  place === 'tab' ? sessionStorage : localStorage,
-);
+const sharedName = toStorageName('clients');
+
+/** This script is loaded only once it is known who is signed in, and another account needs a new page. */
+const name = toAccountStorageName(sharedName);
+
+/** Whether other people who sign in with this browser have lists of their own. */
+export const isForAccount = name !== sharedName;
+
+const store = createStore(name, (place) => (place === 'tab' ? sessionStorage : localStorage), sharedName);
+
+/** Whether closing the tab would lose something that the broker has entered. */
+export const hasTabWork = ({ list, isKept, fault }: Stored): boolean =>
+  (!isKept || fault !== undefined) && list.clients.some(hasWork);
 
 export interface OpenList extends Stored {
   readonly change: Store['change'];
@@ -22,7 +35,9 @@ export function useList(): OpenList {
   }, []);
   const act: OpenList['act'] = (action) => {
     const result = action(store);
-    show(store.read());
+    const changed = store.read();
+    markTabWork(hasTabWork(changed));
+    show(changed);
     return result;
   };
   return { ...stored, act, change: (change, keeps) => act(() => store.change(change, keeps)) };

@@ -2,7 +2,7 @@ import { useCurrent } from '../../use-current.ts';
 
 /**
  * Returns a hook for state that belongs to the page, not to a view, so nothing is lost when people look at another one.
- * It is in neither the address nor any storage, and ends with the tab.
+ * It is not in the address, and ends with the page.
  */
 export function createKept<State extends object>(initial: State) {
   const changed = new EventTarget();

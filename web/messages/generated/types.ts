@@ -618,6 +618,7 @@ export interface Texts {
   "Two plans are close in cost and in protection.": {  };
   "Paying a little more protects you a lot more.": {  };
   "{level} costs a little more and protects you a lot more.": { level: string | number };
+  "Low expected cost": {  };
   "Low cost, lowest worst case": {  };
   "A plan to start with": {  };
   "Two plans to start with": {  };

@@ -1,6 +1,6 @@
 /** Who a document is from: the site's operator, or the agency that a broker has named in this browser. */
 import { useState } from 'preact/hooks';
-import { isFramed } from '../../session.ts';
+import { isFramed, toAccountStorageName } from '../../session.ts';
 import { site, toStorageName } from '../../site.ts';
 
 /** What a broker can type. A blank is unknown. */
@@ -33,7 +33,11 @@ function openStorage(): Storage | undefined {
 }
 
 function readLetterhead(): Letterhead {
-  const read = (field: keyof Letterhead) => openStorage()?.getItem(storageNames[field]) ?? '';
+  // An account starts with what was entered without one.
+  const read = (field: keyof Letterhead) =>
+    openStorage()?.getItem(toAccountStorageName(storageNames[field])) ??
+    openStorage()?.getItem(storageNames[field]) ??
+    '';
   return { name: read('name'), phone: read('phone'), agent: read('agent') };
 }
 
@@ -41,8 +45,9 @@ function readLetterhead(): Letterhead {
 function remember(field: keyof Letterhead, text: string): boolean {
   const storage = openStorage();
   try {
-    if (text === '') storage?.removeItem(storageNames[field]);
-    else storage?.setItem(storageNames[field], text);
+    const name = toAccountStorageName(storageNames[field]);
+    if (text === '' && name === storageNames[field]) storage?.removeItem(name);
+    else storage?.setItem(name, text);
     return storage !== undefined;
   } catch {
     return false;
