@@ -126,4 +126,5 @@ test('a new income takes back the answers that depended on the old one, and no o
     'age=40&age=41&age=66&getsNoCredit=1&hasNoProgram=2&income=30000',
   );
   expect(readShopper(change({ householdSize: 4 }))).toEqual({ ...before, householdSize: 4 });
+  expect(writeAnswers({ ...before, income: undefined }, before)).toEqual(writeShopper(before));
 });

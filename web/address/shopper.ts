@@ -135,8 +135,8 @@ export const withProgram = (person: ShopperPerson): ShopperPerson => ({
 
 /** Returns the changes for new answers. With another income, those that depended on the old one are asked again. */
 export function writeAnswers(before: Shopper, after: Shopper): Changes {
-  if (before.income === after.income && before.monthlyIncome === after.monthlyIncome)
-    return writeShopper(after);
+  const isSame = before.income === after.income && before.monthlyIncome === after.monthlyIncome;
+  if (isSame || before.income === undefined) return writeShopper(after);
   // Medicare does not depend on the income.
   const people = after.people.map((person) => (person.age < medicareAge ? withProgram(person) : person));
   return { ...writeShopper({ ...after, people }), premiumMax: '' };
