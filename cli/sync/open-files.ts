@@ -22,6 +22,8 @@ export interface Opening {
   readonly choices: ColumnChoices;
   /** The value of `--corrections`. */
   readonly corrections: string | undefined;
+  /** The encoding of files without a byte order mark. Default: UTF-8. */
+  readonly encoding: string | undefined;
 }
 
 /** @throws {ExplainedError} if the files cannot be synced at all */
@@ -30,18 +32,18 @@ export async function openSyncedFiles(
   snapshot: Snapshot,
   opening: Opening,
 ): Promise<PlanFiles> {
-  const { org, choices } = opening;
+  const { org, choices, encoding } = opening;
   const chosen = toPaths(operands).map((path) => Bun.file(path));
-  const files = (await areJson(chosen))
+  const files = (await areJson(chosen, encoding))
     ? undefined
-    : await openFiles(chosen, { ...choices, findOrg: async () => org });
+    : await openFiles(chosen, { ...choices, findOrg: async () => org }, () => encoding);
   if (files?.reason === cmsReason)
     throw new ExplainedError(
       'A sync takes no CMS files. Import them with --replace, which also withdraws plans.',
     );
   if (files?.columns === undefined && choices.given?.length)
     throw new ExplainedError('--default is only for tables with one row per plan. Leave it out.');
-  if (files === undefined) return openJsonFiles(chosen, snapshot, org);
+  if (files === undefined) return openJsonFiles(chosen, snapshot, opening);
   const unconfirmed = files.columns?.find(({ isConfirmed }) => !isConfirmed);
   if (unconfirmed !== undefined) throw new ExplainedError(explainReview(unconfirmed, operands, opening));
   return {
@@ -57,12 +59,17 @@ export async function openSyncedFiles(
 const lacksLineBreak =
   'does not end with a line break, so its last cell may be cut off. Get the file again, or have the export end its last line.';
 
-async function areJson(files: readonly NamedFile[]): Promise<boolean> {
-  for (const file of files) if (!(await findZippedJson(file)) && (await openPlanTables(file))) return false;
+async function areJson(files: readonly NamedFile[], encoding: string | undefined): Promise<boolean> {
+  for (const file of files)
+    if (!(await findZippedJson(file)) && (await openPlanTables(file, () => encoding))) return false;
   return true;
 }
 
-function openJsonFiles(chosen: readonly NamedFile[], snapshot: Snapshot, org: string): PlanFiles {
+function openJsonFiles(
+  chosen: readonly NamedFile[],
+  snapshot: Snapshot,
+  { org, encoding }: Opening,
+): PlanFiles {
   const findSupplies = async ({ objectId }: PlanInput) => ({ stored: snapshot.read(objectId), org });
   // The dry runs find the mistakes that the schema allows. The slower check only words the message as the API would.
   const findFault: FindFault = async (value) => {
@@ -77,7 +84,7 @@ function openJsonFiles(chosen: readonly NamedFile[], snapshot: Snapshot, org: st
   return {
     reason: undefined,
     async *read(options) {
-      for (const file of chosen) yield* openJson(file, findFault, findSupplies).read(options);
+      for (const file of chosen) yield* openJson(file, findFault, findSupplies, encoding).read(options);
     },
   };
 }
@@ -87,14 +94,17 @@ function explainReview(
   operands: readonly string[],
   opening: Opening,
 ): string {
-  const { corrections = 'columns.json', choices } = opening;
+  const { corrections = 'columns.json', choices, encoding } = opening;
   const open = questions.filter(({ isOptional }) => !isOptional);
   if (open.some(({ defaultFor }) => defaultFor === 'planYear'))
     return `${file} has plans without a year. Add --default planYear=YEAR.`;
   const defaults = (choices.given ?? [])
     .filter(({ header }) => header === defaultHeader)
     .flatMap(({ value, meaning }) => ['--default', `${value}=${meaning}`]);
-  const words = [...operands, '--dry-run', '--corrections', corrections, ...defaults].map(toShellWord);
+  const named = encoding === undefined ? [] : ['--encoding', encoding];
+  const words = [...operands, '--dry-run', '--corrections', corrections, ...defaults, ...named].map(
+    toShellWord,
+  );
   const review = `Run ${program} import ${words.join(' ')}, and follow its advice.`;
   return [`The columns of ${file} need a review.`, ...open.map(({ text }) => text), review].join(' ');
 }

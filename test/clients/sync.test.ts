@@ -41,3 +41,15 @@ test.concurrent('one run names a contradicted edit, an edited plan that is gone,
   expect(errors).toContain('does not end with a line break');
   expect(await source.read()).toEqual(before);
 });
+
+test.concurrent('a sheet that is not in UTF-8 stops a sync, until its encoding is named', async () => {
+  const source = openSource();
+  const sheet = toSheet(makeRows(2, { team: 'Ni\x96os' }));
+  const args = await source.toSheetArgs(sheet);
+  await Bun.write(args[0], Buffer.from(sheet, 'latin1'));
+  const refused = await source.sync(args);
+  expect(refused).toMatchObject({ code: 1, result: 'stopped' });
+  expect(refused.errors).toMatch(/--encoding macintosh +Niños/);
+  expect(await source.sync([...args, '--encoding', 'macintosh'])).toMatchObject({ code: 0, created: 2 });
+  expect((await source.read()).P0.plan.custom.team).toBe('Niños');
+});
