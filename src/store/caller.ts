@@ -19,5 +19,9 @@ export function narrowTo(caller: Caller, org: string | undefined): Caller {
   return org !== undefined && goesByOrg(caller) ? { org, all: false } : caller;
 }
 
+/** Like `narrowTo`, for a write that creates a plan. Without `_org`, that belongs to the caller's own organization. */
+export const narrowToNewPlan = (caller: Caller, org: string | undefined): Caller =>
+  narrowTo(caller, org ?? caller.org);
+
 /** Returns whether the `_org` of a written plan says whose plan the caller means. */
 export const goesByOrg = ({ all, hasOneIdSpace }: Caller): boolean => all && !hasOneIdSpace;

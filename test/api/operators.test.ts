@@ -89,6 +89,34 @@ test("without the header, an ID means the written plan's organization, the token
   expect((await get(`${path}/revisions`, await authorize({ org: 'none.example', scope }))).status).toBe(409);
 });
 
+test("a new plan is checked against its own organization's plan, although others have the ID", async () => {
+  const { id, path } = await storeTwins();
+  const mistaken = (org) => ({ ...toPlan(id, org), state: 'ZZ' });
+  const writes = [{ action: 'put', objectId: id, revision: 0, plan: mistaken('new.example') }];
+  const answers = [
+    await send('POST', '/v1/plans', {}, mistaken('new.example')),
+    await send('PUT', path, { 'if-none-match': '*' }, mistaken(undefined)),
+    await send('POST', '/v1/transactions', {}, { writes }),
+  ];
+  expect(answers.map(({ status }) => status)).toEqual([422, 422, 422]);
+  const repeated = await send('POST', '/v1/plans', {}, toPlan(id, b, 9));
+  expect(repeated.body.type).toBe('urn:planbase:problem:already-exists');
+});
+
+test('a list with a county is about one organization, also if the county is read from the text', async () => {
+  const id = unique();
+  const premiums = [{ ratingArea: 1, counties: ['48201'], prices: { 0: 500 } }];
+  for (const org of [a, own])
+    await send('POST', '/v1/plans', { prefer: 'wait=30' }, { ...toPlan(id, org), planYear: 2027, premiums });
+  const listOrgs = async (query: string) =>
+    (await get(`/v1/plans?objectId=${id}&${query}`)).body.items.map(({ _org }) => _org);
+  for (const place of ['county=48201', 'q=77004&include=reading'])
+    expect([await listOrgs(place), await listOrgs(`${place}&org=${a}`)]).toEqual([[own], [a]]);
+  // A list of all organizations would lose the remaining plan's rate card here.
+  await send('DELETE', `/v1/plans/${id}`, { ...any, ...named(a), prefer: 'wait=30' });
+  expect(await listOrgs('q=77004&include=reading')).toEqual([own]);
+});
+
 test('a revision says whose plan an undo means', async () => {
   const { id, path } = await storeTwins([own, b]);
   const undo = (changed) => `${path}/revisions/${changed.headers.get('change-token')}/undo`;
@@ -212,7 +240,8 @@ test('with AUTH_ORGS=off, an ID that is already shared is refused, and no other 
   expect(await sendOff('GET', shared.path)).toMatchObject(ambiguous);
   expect(await sendOff('DELETE', shared.path, any)).toMatchObject(ambiguous);
   expect(await sendOff('POST', '/v1/plans', {}, toPlan(shared.id, own))).toMatchObject(ambiguous);
-  expect((await sendOff('GET', '/v1/plans?county=48201')).status).toBe(400);
+  for (const place of ['county=48201', 'q=77004&include=reading'])
+    expect((await sendOff('GET', `/v1/plans?${place}`)).status).toBe(400);
   expect((await sendOff('DELETE', shared.path, { ...any, ...named(a) })).status).toBe(204);
   expect((await sendOff('GET', shared.path)).body._org).toBe(b);
   expect((await sendOff('GET', `${shared.path}/revisions`)).body.items.map(({ _org }) => _org)).not.toContain(

@@ -3,6 +3,7 @@ import { readPhrase } from '../../es/reading/read-phrase.ts';
 import { findVocabulary } from '../../es/reading/vocabulary.ts';
 import { findNow } from '../../lib/days.ts';
 import { readingSurcharge } from '../../limits/weights.ts';
+import { chooseCountyOrg } from '../choose-org.ts';
 import type { InsuredContext } from '../seam.ts';
 import { findPage } from './find-page.ts';
 import type { ListRequest } from './list-request.ts';
@@ -39,9 +40,10 @@ export async function findPageByPhrase(context: InsuredContext, request: ListReq
   const { findsNothing, ...reading } = read;
   const customWords = filter.customWords && toCustomWords(filter.q, vocabulary, read);
   const { q, county, zipCode, ...phrase } = reading.conditions;
+  const org = filter.org ?? (county === undefined ? undefined : chooseCountyOrg(context, client.principal));
   const found = await findPage(context, {
     ...request,
-    filter: { ...filter, q, customWords, phrase: findsNothing ? { objectId: [] } : phrase },
+    filter: { ...filter, org, q, customWords, phrase: findsNothing ? { objectId: [] } : phrase },
     corrects: request.corrects && !findsNothing,
     ...(county !== undefined && {
       shopper: {

@@ -128,7 +128,9 @@ function useList(query: Query, catalog: Promise<Catalog>, lag: Lag) {
   return { loading, failure };
 }
 
-function summarize({ total, insurers, hasVariants, hasVariantRows }: Found, place: string): string {
+function summarize(found: Found, place: string): string {
+  const { total, insurers, hasVariants, hasVariantRows, parameters, reading } = found;
+  const county = parameters.county ?? reading?.conditions.county;
   const from = insurers >= maxFacetValues ? `${maxFacetValues} or more insurers` : count(insurers, 'insurer');
   const parts = [
     count(total, hasVariantRows ? 'variant' : 'plan'),
@@ -137,7 +139,9 @@ function summarize({ total, insurers, hasVariants, hasVariantRows }: Found, plac
   ];
   const sentences = [
     `${parts.filter(Boolean).join(' ')}.`,
+    // A list with a county may be about only the account's own organization.
     readMe().hasAllOrgs &&
+      (county === undefined || readOrg() !== undefined) &&
       `${mayHave('plans:admin') ? 'As an operator, you' : 'You'} see the plans of ${readOrg() ?? 'all organizations'}.`,
     hasVariants && !hasVariantRows && 'A row stands for a plan and all its variants.',
   ];
