@@ -1,8 +1,7 @@
 /** Reads how revisions follow each other, without their plans, as of the last refresh. Throws `Failure('unavailable')`. */
 
 import type { Search } from './client.ts';
-import type { HistoryDocument, HistorySummary } from './history-index.ts';
-import { hasPlanId } from './history-index.ts';
+import { type HistoryDocument, type HistorySummary, hasPlanId } from './history-index.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
 /** A revision's place among the commits of the whole store. */

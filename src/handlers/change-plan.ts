@@ -2,7 +2,7 @@ import { Failure } from '../lib/failure.ts';
 import { isObject, type Json as JsonValue, member } from '../lib/json/value.ts';
 import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import type { Plan } from '../plan/types.ts';
-import { Json, problem } from '../routes/answer.ts';
+import { problem } from '../routes/answer.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
 import { checkPlan, type Fault } from '../routes/generated/validators.js';
 import { narrowTo } from '../store/caller.ts';
@@ -12,11 +12,10 @@ import type { StoredPlan } from '../store/stored-plan.ts';
 import { type Context, toCaller } from './context.ts';
 import { omitKnownMistakes } from './new-mistakes.ts';
 import { isLongerThan, type PlanDocument, toDocument, treeFaults, withoutMove } from './plan-document.ts';
-import { hasBody, parsePreferences, waitUntilSearchable } from './preferences.ts';
+import { parsePreferences } from './preferences.ts';
 import { foreignOrg, notFound, objectOwned, orgChanged, preconditionFailed } from './problems.ts';
-import { entityTag } from './revision-names.ts';
-import { findRevision } from './revisions.ts';
 import { type ChangeRequest, toChange } from './writes.ts';
+import { describeWritten } from './written-plan.ts';
 
 type Operation = 'patchPlan' | 'undoRevision';
 
@@ -87,18 +86,10 @@ export async function changePlan<Name extends Operation>(
         throw tooContended();
       case 'committed':
       case 'unchanged': {
-        const { revision, replayed } = outcome;
-        const responseHeaders = {
-          etag: entityTag(revision),
-          ...(await waitUntilSearchable(context, request, { plan, ...outcome, preferences })),
-        };
-        if (!hasBody(request, preferences)) return { status: 204, headers: responseHeaders } as const;
-        // A retry must return the plan as the first request left it. `document` is not that plan, because it comes from
-        // applying the change a second time.
-        const found = replayed ? await findRevision(context, caller, plan, Number(revision)) : document;
-        // The body is missing only if the history has lost that revision. The write itself still succeeded.
-        if (found?.body === undefined) return { status: 204, headers: responseHeaders } as const;
-        return { status: 200, headers: responseHeaders, body: new Json<Plan>(found.body) } as const;
+        const written = { caller, plan, outcome, preferences, body: document?.body, isAsSent: false };
+        const { headers, body } = await describeWritten(context, request, written);
+        if (body === undefined) return { status: 204, headers } as const;
+        return { status: 200, headers, body } as const;
       }
       case 'checked':
         if (!('refused' in result)) throw new Error('a change was not written');
@@ -140,8 +131,8 @@ export const tooContended = (): Failure =>
 
 type Result = PlanDocument | { readonly refused: ReturnType<typeof invalidResult> };
 
-/** The plan that was changed. */
 type Earlier = readonly (string | undefined)[];
+/** The plan that was changed. */
 type Before = Pick<StoredPlan, 'plan' | 'org'>;
 
 /**
