@@ -1,5 +1,6 @@
 /** Reads how revisions follow each other, without their plans, as of the last refresh. Throws `Failure('unavailable')`. */
 
+import { toId } from '../keys.ts';
 import type { Search } from './client.ts';
 import { type HistoryDocument, type HistorySummary, hasPlanId } from './history-index.ts';
 import { mapSearchErrors } from './search-errors.ts';
@@ -55,9 +56,12 @@ export async function* readCommits(search: Search, after: number, upTo: number):
   }
 }
 
-/** Returns all revisions of the plans with these IDs. It reads their sources, because only those have `base`. */
-export async function readSummaries(search: Search, ids: readonly string[]): Promise<HistorySummary[]> {
-  const request = { size: 500, query: hasPlanId(ids, undefined), _source_excludes: ['body'] };
+/**
+ * Returns all revisions of the plans with these IDs, or with the IDs in these keys. It reads their sources, because only
+ * those have `base`.
+ */
+export async function readSummaries(search: Search, plans: readonly string[]): Promise<HistorySummary[]> {
+  const request = { size: 500, query: hasPlanId(plans.map(toId), undefined), _source_excludes: ['body'] };
   const summaries: HistorySummary[] = [];
   for await (const hits of readPages(search, request))
     summaries.push(...hits.flatMap(({ _source }) => _source ?? []));

@@ -1,13 +1,16 @@
 /** The history, `recover`, `backup`, and the checks of the index, for a plan whose key is qualified. */
-import { expect, test } from 'bun:test';
+import { expect, spyOn, test } from 'bun:test';
 import { bulk } from '../../src/es/bulk.ts';
 import { planDocuments } from '../../src/es/documents.ts';
 import { ensureHidden } from '../../src/es/generation.ts';
+import { deleteRevisions } from '../../src/es/history-erasure.ts';
 import { findFormerHolders } from '../../src/es/history-holders.ts';
 import { getDocument, refreshHistory } from '../../src/es/history-index.ts';
+import { readSummaries } from '../../src/es/history-links.ts';
 import { findDocuments, refresh } from '../../src/es/refresh.ts';
 import { findExternalDocuments } from '../../src/es/sequence-numbers.ts';
 import { qualify } from '../../src/keys.ts';
+import { readCompleteBounds, surveyHistory } from '../../src/maintenance/losses/survey.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { callerOf } from '../store/own-store.ts';
 import { makeFolder } from '../support/at-end.ts';
@@ -58,6 +61,16 @@ test('the history finds a revision by its ID, and knows that the ID is shared', 
   });
 });
 
+// The history has one shard unless an operator splits it, so a wrong routing would go unnoticed.
+test('a revision is read and erased with the routing by which it was stored', async () => {
+  const { search, revision } = await startWithTwins();
+  const [reading, erasing] = [spyOn(search, 'get'), spyOn(search, 'bulk')];
+  await getDocument(search, { plan: key, org: undefined }, `${revision}`);
+  await deleteRevisions(search, [{ plan: key, revision }]);
+  expect(reading.mock.calls[0][0].routing).toBe('gold');
+  expect(erasing.mock.calls[0][0].operations).toMatchObject([{ delete: { routing: 'gold' } }]);
+});
+
 test('recover finds each lost write that another has followed, and advises a command with the ID', async () => {
   const { lose, put, recover } = await startWithTwins();
   await lose({ ...twin, planType: 'lost' });
@@ -65,6 +78,15 @@ test('recover finds each lost write that another has followed, and advises a com
   await put({ ...twin, issuer: 'Later' });
   expect(await recover()).toEqual(saying(1, 'recover --plan gold --org twin.example --write'));
   expect(await recover('--accept')).toEqual(saying(0, 'Accepted losses: 2'));
+});
+
+test('the search for lost writes goes by IDs, because a plan may have had two keys', async () => {
+  const engines = await startWithTwins();
+  await engines.store.redis.del(engines.names.key(`plan:${key}`));
+  const { signal } = new AbortController();
+  const survey = await surveyHistory(engines, await readCompleteBounds(engines, signal), signal);
+  expect(survey.suspects).toEqual(['gold']);
+  expect((await readSummaries(engines.search, [key])).map(({ plan }) => plan).sort()).toEqual(['gold', key]);
 });
 
 test('recover names a plan that is missing from Redis, although no write was skipped', async () => {
@@ -126,7 +148,10 @@ test('a repair and anti-entropy attribute each document to its own plan, althoug
       .sort(),
   ];
   expect(await findIds(['gold', key])).toEqual(expected);
+  const searching = spyOn(search, 'search');
   expect(await findIds(['gold'])).toEqual([expected[0]]);
+  // The other plan's documents are not even fetched, because many such plans would fill the answer.
+  expect((await searching.mock.results[0].value).hits.hits).toHaveLength(expected[0].length);
   expect(
     await findExternalDocuments(search, index, { shard: 0, after: -1, upTo: steps.length }),
   ).toMatchObject([{ id: changed.id, routing: key, plan: key }]);

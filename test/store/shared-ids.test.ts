@@ -44,6 +44,29 @@ test('a plan with a qualified key is read, and listed as unindexed, by its ID', 
   expect([...(await readUnindexed(store, 'late'))]).toEqual(['p']);
 });
 
+test('a write that changes nothing names the key, for which its client may wait', async () => {
+  await createTwins();
+  const write = { operation: 'replace', upsert: true, objects: ['p', 'child'], body: '"late"', ...late };
+  expect(await commit(store, request('p', write), 5_000)).toMatchObject({
+    outcome: 'unchanged',
+    key: qualify('p', 'late'),
+  });
+});
+
+test('a write removes only the qualified objects that its plan no longer has', async () => {
+  await createTwins();
+  await commit(store, request('p', { operation: 'replace', upsert: true, body: '1', ...late }), 5_000);
+  expect(await store.redis.zrange(store.names.key(`leaving:${qualify('p', 'late')}`), '0', '-1')).toEqual([
+    'child',
+  ]);
+});
+
+test('Redis finds a qualified key by its ID and revision, for a search', async () => {
+  const revision = Number(await createTwins());
+  const [body] = await readCurrent(store, late.caller, [{ plan: 'p', revision }], 100);
+  expect(String(body)).toBe('"late"');
+});
+
 test('its rejected revision is found by its ID', async () => {
   const revision = Number(await createTwins());
   await rejectRevision(store, `${revision}`);

@@ -2,7 +2,6 @@
 
 import type { Engines } from '../../engines.ts';
 import type { HistoryDocument } from '../../es/history-index.ts';
-import { toId } from '../../keys.ts';
 import { inGroups } from '../../lib/groups.ts';
 import { hasChange } from '../../store/backup.ts';
 import { readManyIndexing } from '../../store/reads.ts';
@@ -44,7 +43,7 @@ export async function findLostWrite(
       const losses = await readLosses(
         engines,
         proof,
-        writes.map(({ plan }) => toId(plan)),
+        writes.map(({ plan }) => plan),
         writes,
       );
       const lost = losses

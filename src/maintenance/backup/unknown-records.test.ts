@@ -52,7 +52,6 @@ test.each([
   ['the property ticket of revision 7 of the plan p', change({ statedByClient: { ticket: 't' } })],
   ['the operation split in revision 7', change({ operation: 'split' })],
   ['an extra field of a dead letter', { kind: 'letter', fields: [...fields, 'more'] }],
-  ['/rank in revision 7 of the plan p', { ...plan({ rank: 4 }), plan: qualify('p', 'a.example') }],
   ['/stars in revision 7 of the plan p', plan({ stars: 4 })],
   ['/premiums/0/perPet in revision 7', plan({ premiums: [{ ratingArea: 1, perPet: 9 }] })],
   ['/planCostShares in revision 7', plan({ planCostShares: { tiers: [] } })],
@@ -63,6 +62,13 @@ test.each([
   ['/crosswalk/0/since in the market TX 2026 of o', market('crosswalk', [{ from: 'a', since: 1 }])],
 ])('%s is reported as unknown in a backup', async (unknown, record) => {
   expect(await check([plan(), record])).toStartWith(unknown);
+});
+
+test('a plan with a qualified key is named by its ID', async () => {
+  const record = plan({ rank: 4 });
+  const unknown = await check([record]);
+  expect(unknown).toStartWith('/rank in revision 7 of the plan p');
+  expect(await check([{ ...record, plan: qualify('p', 'a.example') }])).toBe(unknown);
 });
 
 test('a new property of the manifest and a new kind of file are reported as unknown', async () => {

@@ -59,7 +59,7 @@ export async function* findLosses(
 }
 
 /**
- * Returns the losses of the plans with up to `pagePlans` IDs, in all organizations. Throws `Failure`.
+ * Returns the losses of the plans with up to `pagePlans` IDs or keys, in all organizations. Throws `Failure`.
  *
  * @param backedUp revisions of these plans that the history may lack
  */

@@ -1,7 +1,6 @@
 /** Resolves lost writes: by writing them back, by applying their values over later writes, or by accepting the loss. */
 
 import type { Engines } from '../../engines.ts';
-import { toId } from '../../keys.ts';
 import { canonical } from '../../lib/json/canonical.ts';
 import type { Plan } from '../../plan/types.ts';
 import { encodeFacts } from '../../revision-facts.ts';
@@ -77,7 +76,7 @@ export async function* settleLosses(
       for (const { loss, outcome } of await Promise.all(oldest.map(attempt))) {
         const { plan, revision } = loss.document;
         if ('revision' in outcome) settled.add(revision);
-        if (byPlan.get(identifyPlan(loss.document))?.some(isWanted)) unfinished.add(toId(plan));
+        if (byPlan.get(identifyPlan(loss.document))?.some(isWanted)) unfinished.add(plan);
         isWorthRepeating ||= 'revision' in outcome || (outcome === changedMeanwhile && pass <= maxRaces);
         yield { loss, outcome };
       }

@@ -80,15 +80,15 @@ export async function surveyHistory(engines: Engines, bounds: Bounds, signal: Ab
     // revisions to its predecessor (`base`) show the loss, so a plan with revisions on both sides of a gap is a
     // suspect.
     const spansGap = newest.get(commit.plan)?.gapCount !== gapCount;
-    if (!isOnChain || spansGap) suspects.add(toId(commit.plan));
+    if (!isOnChain || spansGap) suspects.add(commit.plan);
   });
   const states = await readManyIndexing(engines.store, [...newest.keys()]);
   for (const { plan, revision, operation } of newest.values()) {
     const stored = states.get(plan)?.committed ?? 0;
     const isForgotten = stored === 0 && operation === 'delete';
-    if (stored !== revision && !isForgotten) suspects.add(toId(plan));
+    if (stored !== revision && !isForgotten) suspects.add(plan);
   }
-  return { ...bounds, chain, suspects: [...suspects].sort() };
+  return { ...bounds, chain, suspects: [...new Set([...suspects].map(toId))].sort() };
 }
 
 /** Returns the spans of time whose lost writes the history may lack. Throws `Failure('unavailable')`. */
