@@ -1,5 +1,7 @@
 import { expect, test } from 'bun:test';
-import { qualify } from '../keys.ts';
+import sample from '../../test/fixtures/plan.json' with { type: 'json' };
+import { qualify, toDocumentId, toId } from '../keys.ts';
+import { planDocuments } from './documents.ts';
 import { withIds, withoutKeys } from './hide-keys.ts';
 
 test.each([
@@ -22,4 +24,20 @@ test('a hit and its inner hits have IDs wherever the index has keys', () => {
   });
   const withKeys = toAnswer(toHit(qualify('care', 'a.example'), qualify('gold', 'a.example')));
   expect(withIds(withKeys)).toEqual(toAnswer(toHit('care', 'gold')));
+});
+
+test("parent_id matches both keys that the organization's parent can have", () => {
+  const filter = [{ term: { _org: 'a.example' } }, { parent_id: { type: 'benefit', id: 'gold' } }];
+  const [, replaced] = withoutKeys({ query: { bool: { filter } } }).query.bool.filter;
+  expect(replaced.constant_score.filter.bool.filter).toEqual([
+    { terms: { 'relation#plan': ['gold', qualify('gold', 'a.example')] } },
+    { term: { relation: 'benefit' } },
+  ]);
+});
+
+test('a document has its key as _id, packed if that is too long', () => {
+  const key = qualify('😀'.repeat(128), 'a.example');
+  const body = JSON.stringify({ ...sample, objectId: toId(key) });
+  const [own, child] = planDocuments({ plan: key, keys: key, body, revision: '1', bucket: 0, checksum: 0 });
+  expect([own.id, child.source.relation.parent]).toEqual([toDocumentId(key), toDocumentId(key)]);
 });
