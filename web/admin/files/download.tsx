@@ -4,6 +4,7 @@ import type { Query } from '../../address/query.ts';
 import { listPlans, useLoaded } from '../../api.ts';
 import { useHousehold } from '../../household.ts';
 import { Link, Loaded } from '../../ui/parts.tsx';
+import { LagNotice, useLag } from '../console/lag.tsx';
 import type { Catalog } from '../search/catalog.ts';
 import { DownloadProblems, useDownload, useWorkbookForms } from '../search/download.tsx';
 import { pageSize } from '../search/load.ts';
@@ -24,10 +25,11 @@ export function Download(props: {
   const words = [...ids, readWords(query), place, ...filters].filter(Boolean).join(', ');
   const listed = { ...readSearch(query, catalog), include: understanding };
   const search = words === '' ? {} : ids.length > 0 ? { objectId: ids } : listed;
+  const lag = useLag('search', props.changes);
   const found = useLoaded(
     (signal) =>
       listPlans({ ...search, include: ['plan', 'total', ...understanding], limit: pageSize }, signal),
-    JSON.stringify([search, props.changes]),
+    JSON.stringify([search, props.changes, lag.catchUps]),
   );
   const forms = useWorkbookForms(found.value?.items);
   const hasRowPerPlan = prefersRowPerPlan || forms.length === 1;
@@ -76,6 +78,7 @@ export function Download(props: {
           </button>
         )}
       </Loaded>
+      <LagNotice of={lag} />
       <DownloadProblems of={download} />
     </section>
   );

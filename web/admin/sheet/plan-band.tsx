@@ -23,6 +23,8 @@ export const BackToPlans = () => (
 export function PlanBand(props: {
   readonly objectId: string;
   readonly plans: readonly Plan[];
+  /** The newest among them. */
+  readonly revision: number;
   /** Undefined for those who may only read. */
   readonly onDelete: (() => void) | undefined;
   /** Whether there are unsaved edits or pending writes. */
@@ -39,9 +41,9 @@ export function PlanBand(props: {
   const download = async () => {
     const query = `${new URLSearchParams(plans.map((each) => ['objectId', each.objectId]))}`;
     const hasRowPerPlan = !plans.every(fitsPlanTable);
-    const request = { query, hasVariantRows: true, hasRowPerPlan };
+    const request = { query, hasVariantRows: true, hasRowPerPlan, revision: props.revision };
     const { file, isEmpty, omission = '' } = await askWorker('download', request);
-    if (isEmpty) return setFailure('Nothing was downloaded, because search does not have this plan yet.');
+    if (isEmpty) return setFailure('Nothing was downloaded, because search does not have this plan.');
     saveFile(file, `${id}.xlsx`);
     const lacksRates = hasRowPerPlan && plans.some(({ premiums }) => premiums?.length);
     setFailure(lacksRates ? `${withoutRates} ${omission}` : omission);

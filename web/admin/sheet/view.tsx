@@ -166,6 +166,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
       <PlanBand
         objectId={objectId}
         plans={plans}
+        revision={lastRead}
         onDelete={mayWrite ? remove : undefined}
         isPending={isDirty(draft) || writes.isLocked}
       />

@@ -43,6 +43,13 @@ test('a plan that does not fit is named, but one with an uncovered benefit in an
   expect(await listVariants(found)).toBe('01');
 });
 
+test('a download waits until search has the revision that the page shows', async () => {
+  const sent = [];
+  const api = { get: async (_, init) => void sent.push(init.headers) };
+  await download(api, { query: '', hasVariantRows: true, hasRowPerPlan: true, revision: 7 });
+  expect(sent).toEqual([{ 'change-token': '7' }]);
+});
+
 test('a list of more plans than a workbook holds is refused before any is read', async () => {
   const listed = Array.from({ length: 7_001 }, (_, at) => ({ _org: 'example.com', objectId: `plan-${at}` }));
   const request = { query: '', hasVariantRows: false, hasRowPerPlan: true };

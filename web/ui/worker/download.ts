@@ -22,6 +22,8 @@ export interface DownloadRequest {
   /** Whether the list has a row for each variant. Otherwise, a row stands for a plan with all its variants. */
   readonly hasVariantRows: boolean;
   readonly hasRowPerPlan: boolean;
+  /** A write that the workbook must include. */
+  readonly revision?: number;
 }
 
 export interface Downloaded {
@@ -82,15 +84,16 @@ function describeLeft(left: readonly string[], hasRowPerPlan: boolean): string {
 }
 
 /** Returns, by organization, the IDs that the rows of the list stand for, in the list's order. Some may not exist. */
-async function listVariants(api: FilesApi, { query, hasVariantRows }: DownloadRequest) {
+async function listVariants(api: FilesApi, { query, hasVariantRows, revision }: DownloadRequest) {
   const parameters = new URLSearchParams(
     [...new URLSearchParams(query)].filter(([name, value]) => name !== 'include' || value !== 'plan'),
   );
   parameters.delete('cursor');
   parameters.set('limit', '100');
   const byOrg = new Map<string, Set<string>>();
+  const headers = revision === undefined ? {} : { 'change-token': `${revision}` };
   for (;;) {
-    const page = await api.get<Page>(`/v1/plans?${parameters}`);
+    const page = await api.get<Page>(`/v1/plans?${parameters}`, { headers });
     for (const item of page?.items ?? []) {
       const objectIds = getOrAdd(byOrg, item._org, () => new Set());
       for (const id of [item.objectId, ...(hasVariantRows ? [] : listSiblingIds(item))].sort())
