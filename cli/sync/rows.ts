@@ -30,8 +30,9 @@ export class Rows {
     const prepare = (stated: StatedPlan) => this.#prepare(stated);
     return {
       ...files,
-      async *read(options) {
-        for await (const item of files.read(options))
+      // The layout gets no access to stored plans, so that the files say the same as in a first sync.
+      async *read({ org }) {
+        for await (const item of files.read({ org }))
           yield* item.kind === 'plan' ? prepare(item.plan) : [item];
       },
     };

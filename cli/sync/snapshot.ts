@@ -7,7 +7,7 @@
  */
 import type { FoundPlan, StoredPlans } from '../../insurance/plan-files/decision.ts';
 import { isFromCms } from '../../insurance/plan-files/imported-plan.ts';
-import { type NewestPlan, type ReadApi, Revisions } from '../../insurance/plan-files/revisions.ts';
+import { type NewestPlan, Revisions } from '../../insurance/plan-files/revisions.ts';
 import { type Label, readLabel, withLabel, withoutLabel } from '../../src/plan/sync-label.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Api } from '../import/api.ts';
@@ -53,7 +53,7 @@ export class Snapshot implements StoredPlans {
   readonly #markets: ExportedPlans;
 
   private constructor(api: Api, signal: AbortSignal) {
-    this.revisions = new UnlabeledRevisions(toReadApi(api, signal), (objectId) => this.read(objectId));
+    this.revisions = new UnlabeledRevisions(toReadApi(api, signal));
     this.#markets = new ExportedPlans(api, signal);
   }
 
@@ -92,10 +92,10 @@ export class Snapshot implements StoredPlans {
   async find(objectId: string, plan: Plan | undefined, isUndated = false): Promise<FoundPlan | undefined> {
     const entry = this.entries.get(objectId);
     if (entry === undefined) return undefined;
-    const { revision, creationDate, label, hash } = entry;
+    const { revision, creationDate, label, hash, isMember } = entry;
     const dated = plan && isUndated ? { ...plan, creationDate } : plan;
     const isSame = dated !== undefined && label !== undefined && hash === hashPlan(withLabel(dated, label));
-    return { revision, isSame, read: () => unpackPlan(entry) };
+    return { revision, isSame, hasNoGuess: isMember, read: () => unpackPlan(entry) };
   }
 
   async findAny(objectIds: readonly string[]) {
@@ -111,15 +111,7 @@ export class Snapshot implements StoredPlans {
 const unpackPlan = ({ packed }: Entry): Plan => withoutLabel(parsePlan(unpack(packed)).plan);
 
 class UnlabeledRevisions extends Revisions {
-  readonly #readCurrent: (objectId: string) => Plan | undefined;
-
-  constructor(read: ReadApi, readCurrent: (objectId: string) => Plan | undefined) {
-    super(read);
-    this.#readCurrent = readCurrent;
-  }
-
   override async readPlan(objectId: string, revision?: number): Promise<Plan | undefined> {
-    if (revision === undefined) return this.#readCurrent(objectId);
     const plan = await super.readPlan(objectId, revision);
     return plan && withoutLabel(plan);
   }

@@ -3,8 +3,8 @@ import sample from '../../test/fixtures/plan.json';
 import { exportCatalog } from './catalog/catalog.fixture.ts';
 import { defaultHeader } from './catalog/review-types.ts';
 import { writeMarket } from './cms/market.fixture.ts';
-import { areSamePlans } from './decide.ts';
 import { cmsReason } from './revisions.ts';
+import { areSamePlans } from './same-plans.ts';
 import { MemoryStore } from './store.fixture.ts';
 import { PlanTable } from './table/plan-table.ts';
 

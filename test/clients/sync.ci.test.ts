@@ -121,6 +121,34 @@ test.concurrent('nothing is written if the API would refuse the last transaction
   expect(await source.read()).toEqual({});
 });
 
+test.concurrent('variants get the rates of a table as in a first sync, even while one is withdrawn', async () => {
+  const source = openSource();
+  const toFiles = (variants, rate) => {
+    const rows = variants.map((variant) => `S-${variant},2027,PPO,2027-01-01,500,X-ray,yes,$30\n`);
+    const plans = `plan,planYear,planType,validFrom,deductible,benefit,covered,copay\n${rows.join('')}`;
+    const rates = `plan,planYear,ratingArea,counties,age 0\nS-01,2027,1,48201,${rate}\n`;
+    return Promise.all([plans, rates].map((text) => source.write(text)));
+  };
+  const first = await toFiles(['00', '01', '03'], 400);
+  expect(await source.sync(first)).toMatchObject({ code: 0, created: 3 });
+  expect(await source.sync(first)).toMatchObject({ code: 0, result: 'unchanged' });
+  expect(await source.sync(await toFiles(['00', '01'], 410))).toMatchObject({
+    code: 0,
+    changed: 2,
+    deleted: 1,
+  });
+  expect((await source.read())['S-00'].plan.premiums).toMatchObject([{ prices: { 0: 410 } }]);
+});
+
+test.concurrent("a plan's own copay stays although a sync makes it the highest", async () => {
+  const source = openSource();
+  const sheet = toSheet(makeRows(1)).replace('Team', 'Team,planCopay').replace('North', 'North,40');
+  await source.run(['import', await source.write(sheet), '--accept-columns', '--default', 'planYear=2027']);
+  for (const result of ['synced', 'unchanged'])
+    expect(await source.syncRows(makeRows(1, { price: '$40' }))).toMatchObject({ result });
+  expect((await source.read()).P0.plan.planCostShares.copay).toBe(40);
+});
+
 test.concurrent('CMS files are refused', async () => {
   const source = openSource();
   const files = await Promise.all(

@@ -16,8 +16,8 @@ export interface Column<Value = unknown> {
   hasValue?(plan: Plan): boolean;
   /** Formats a value for the review of columns. By default, the value is shown unformatted. */
   describe?(value: Value): string;
-  /** Sets `value`, which was parsed from `text`, in the draft. Returns an error message if that is not possible. */
-  put(draft: Plan, value: Value, text: string): string | undefined;
+  /** Sets `value` in the draft. Returns an error message if that is not possible. */
+  put(draft: Plan, value: Value): string | undefined;
   /** Absent if the value is required. */
   remove?(draft: Plan): void;
   /** Whether `remove` would leave the plan as it is, although an export shows something. */

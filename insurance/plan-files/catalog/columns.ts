@@ -142,7 +142,7 @@ function toCustomColumn(name: string, type: CustomType): Column {
   return {
     ...entry,
     problem: customProblems[type],
-    put: (draft, value, text) => explainUnstorable(value) ?? entry.put(draft, value, text),
+    put: (draft, value) => explainUnstorable(value) ?? entry.put(draft, value),
     hasOtherType(plan) {
       const value = findEntry(plan, 'custom', name);
       return value !== undefined && !fitsType(value, type);

@@ -73,7 +73,7 @@ function applyRow(given: CatalogRow, found: Plan, rules: StatedRules): StatedVal
   const tolerated = sheet.isCompanySheet ? tolerateFaults(stored, remaining, faults) : undefined;
   if (listMissingCopays(draft).length > 0) {
     faults.set('planCopay', `${cannotBeRemoved} without benefits`);
-    planCopay.put(draft, stored.planCostShares.copay, '');
+    planCopay.put(draft, stored.planCostShares.copay);
   }
   if (draft.planYear !== stored.planYear) checkYear(draft, faults);
   checkCustomFields(draft, faults);
@@ -175,7 +175,7 @@ function applyEdits(draft: Plan, edits: readonly Edit[]): Faults {
   const faults: Faults = new Map();
   for (const { name, column, change } of edits) {
     if (change.kind === 'unreadable') faults.set(name, change.problem);
-    const problem = change.kind === 'value' ? column.put(draft, change.value, change.text) : undefined;
+    const problem = change.kind === 'value' ? column.put(draft, change.value) : undefined;
     if (problem !== undefined) faults.set(name, problem);
   }
   // Removes in reverse order, so that a benefit's out-of-network price is gone before `remove` decides whether the

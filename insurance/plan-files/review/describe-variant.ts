@@ -5,7 +5,7 @@ import type { PlanChange } from '../../rules/checks/plan-change.ts';
 import { describeScaling, findBaseRate } from '../../rules/document/area-rates.ts';
 import { type ChangeLine, describeChanges, removed } from '../../rules/document/describe.ts';
 import { present } from '../../rules/document/make.ts';
-import { areSamePlans } from '../decide.ts';
+import { areSamePlans } from '../same-plans.ts';
 
 /** An area whose rates all change by one percentage gets one line, rather than one for each age. */
 export function describeVariant({ before, after }: PlanChange): ChangeLine[] {

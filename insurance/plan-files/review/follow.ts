@@ -7,8 +7,8 @@ import { mergePlans } from '../../../src/plan/document/merge.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import type { PlanChange } from '../../rules/checks/plan-change.ts';
 import { shareChange } from '../../rules/checks/share-change.ts';
-import { areSamePlans } from '../decide.ts';
 import type { Mark, Revisions } from '../revisions.ts';
+import { areSamePlans } from '../same-plans.ts';
 import { mergeStated, type StatedPlan } from '../stated-plan.ts';
 
 /** For an unchanged variant, `before` and `after` are the same object. */
