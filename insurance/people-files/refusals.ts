@@ -32,6 +32,8 @@ export function describeRefusal(body: unknown, status: number): string {
   const name = first?.pointer?.split('/').at(-1) ?? '';
   const subject = subjects[name];
   if (first === undefined || subject === undefined) return sentences[name] ?? describeProblem(body, status);
+  // Some details are whole sentences already.
+  if (first.detail.endsWith('.')) return first.detail;
   const detail = first.detail.replace(
     /([<>])= (\d+)/,
     (_, sign, limit) => `at ${sign === '<' ? 'most' : 'least'} ${Number(limit).toLocaleString('en-US')}`,

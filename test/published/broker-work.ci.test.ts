@@ -181,7 +181,10 @@ test('letters and the list give advice that a broker can stand behind', async ()
     await tab.follow('All clients');
     return text;
   };
-  await tab.expectShown('The income is read as $3,200 a year.', 'The household size must be at least');
+  await tab.expectShown(
+    /Needs checking((?!Large).)*The income is read as \$3,200 a year/,
+    'The household size must be at least',
+  );
   expect(await tab.page.getByRole('main').innerText()).not.toMatch(/currentPlan|previousPlans|householdSize/);
   expect(await readLetter('Al Over')).not.toContain('credit would be $0');
   const letter = await readLetter('Bo Low');

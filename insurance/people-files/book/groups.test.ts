@@ -54,6 +54,7 @@ test.each([
     { client: { stated: [{ column: 'Premium', kinds: ['premium'], amounts: [900] }] } },
   ],
   ['needs-checking', cheaper(400), { people: [{ age: 40, program: 'medicaid' }] }],
+  ['needs-checking', cheaper(400), { income: 3_200 }],
   ['large-saving', cheaper(510), {}],
   ['no-action', cheaper(511), {}],
   ['large-change', [plan('A1', 600), plan('B1', 600)], {}],

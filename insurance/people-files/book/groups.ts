@@ -128,7 +128,7 @@ function findAdviceGroup(row: Renewed): GroupName {
     return conclusion.medicare.some(({ age }) => age <= medicareAge) ? 'turning-65' : 'needs-checking';
   if (kind === 'credit-lost') return 'credit-lost';
   if (kind === 'plan-ends') return 'plan-ending';
-  if (kind === 'unknown') return 'needs-checking';
+  if (kind === 'unknown' || listLowIncome(row).length > 0) return 'needs-checking';
   if (toSaving(conclusion) >= largeAmount && !isTooLate(row)) return 'large-saving';
   if (increase === undefined || request?.income === undefined || declining || listDoubts(row).length > 0)
     return 'needs-checking';

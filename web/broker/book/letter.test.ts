@@ -105,3 +105,30 @@ test("a letter's small print states the tax credit, and the assumptions behind i
     /tax credit of up to \$\d+ .* a year younger.* immigration status.* not an offer/,
   );
 });
+
+test('a letter does not point to an income limit below which there is no credit either', () => {
+  const { cautions } = write([plan('A1', 300), plan('B1', 310)], { income: 66_000, people: [{ age: 28 }] });
+  expect(cautions).not.toContain('over the limit');
+  expect(write([own, costly], { income: 66_000 }).cautions).toContain('over the limit');
+});
+
+test('a letter has room for a reduced silver plan, and then calls no other the lowest in its worst case', () => {
+  const toItem = (planName, worstCase, variant = '01') => ({ planName, worstCase, variant });
+  const options = [
+    { item: toItem('Bronze HSA', 8_472), rules: ['worstCaseNearLowestCost'] },
+    { item: toItem('Other bronze', 10_601), rules: ['similar'] },
+  ];
+  const client = {
+    quote: { renewal: { item: toItem('Bronze', 10_110) } },
+    conclusion: { options, doingNothing: {} },
+  };
+  const describe = (reducedSilver) =>
+    listPlans({ ...client, reducedSilver })
+      .slice(1)
+      .map(({ item, tag }) => `${item.planName}: ${tag}`);
+  expect(describe(undefined)[0]).toBe('Bronze HSA: Low cost, lowest worst case');
+  expect(describe(toItem('Silver', 4_714, '05'))).toEqual([
+    'Bronze HSA: Low expected cost',
+    'Silver: Extra savings for your income',
+  ]);
+});

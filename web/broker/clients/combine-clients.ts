@@ -98,3 +98,7 @@ export function combineClients(
   }
   return { client, choices };
 }
+
+/** For a merge without a preview, in which an entry outweighs a blank, so that none is dropped unseen. */
+export const listFillings = (choices: readonly Choice[]): Choice[] =>
+  choices.filter(({ client, take }) => Object.keys(take).every((field) => !Reflect.get(client, field)));

@@ -1,6 +1,7 @@
 /** Pairs of clients who may be one person. Both stay in the list, each with their own work, until the broker decides. */
-import { combineClients, compareExports } from './combine-clients.ts';
+import { combineClients, compareExports, listFillings } from './combine-clients.ts';
 import type { ClientList, SavedClient } from './list.ts';
+import { edit } from './own-work.ts';
 
 export interface Doubt {
   /** The client who was in the list first. */
@@ -35,7 +36,8 @@ export function joinClients(list: ClientList, knownId: string, addedId: string):
   // Whoever is in the latest export has the later row, even if both were imported on one day.
   const isCurrent = ({ listed, isMissing }: SavedClient) => Number(listed !== undefined && !isMissing);
   const order = isCurrent(added) - isCurrent(known) || compareExports(added.listed, known.listed);
-  const { client } = combineClients(known, added, list.planYear, order);
+  const combined = combineClients(known, added, list.planYear, order);
+  const client = listFillings(combined.choices).reduce((each, { take }) => edit(each, take), combined.client);
   const revision = Math.max(known.listed?.revision ?? 0, added.listed?.revision ?? 0) + 1;
   const joined = { ...client, listed: client.listed && { ...client.listed, revision } };
   const clients = list.clients.flatMap((each) =>

@@ -89,7 +89,12 @@ describe('a doubt', async () => {
     expect(await importRows(list, [moved], header)).toMatchObject({ added: [], changed: [], missing: [] });
   });
 
-  test('or in two, who are not asked about again', async () => {
+  test('keeps the newer client’s notes if the other’s were cleared', () => {
+    const list = changeClient(changeClient(asked, 1, { notes: '' }), 2, { notes: 'Moved' });
+    expect(joinClients(list, known.id, added.id).clients).toMatchObject([{ notes: 'Moved' }]);
+  });
+
+  test('ends in two clients, who are not asked about again', async () => {
     const { list } = await importRows(separateClients(asked, known.id, added.id), [moved], header);
     expect([list.clients.length, listDoubts(list)]).toEqual([2, []]);
   });
@@ -182,7 +187,7 @@ describe('an unreadable value', () => {
     });
   });
 
-  test('or until the broker does without it, but another one is marked again', async () => {
+  test('is no longer marked once the broker does without it, but another one is', async () => {
     const list = await read(empty, 38_000, 'four');
     const accepted = save(list, { accepted: [listOpenProblems(list.clients[0], 2027)[0].key] });
     expect(listTopics(await read(accepted, 41_000, 'four'))).toEqual([]);

@@ -1,13 +1,14 @@
 /** Takes an export or a copy into the list. Nobody is removed, and whoever may be a known client is added with that doubt. */
 import type { Book } from '../../../insurance/people-files/book/read-book.ts';
 import { describeLeftOut } from '../../../insurance/people-files/census/review.ts';
-import { addClients } from './changes.ts';
+import { addClients, changeClient } from './changes.ts';
 import {
   type Choice,
   combineClients,
   compareExports,
   findDoneFor,
   keepCurrentPlan,
+  listFillings,
 } from './combine-clients.ts';
 import { listDifferences } from './differences.ts';
 import { listConflicts, toListed } from './household.ts';
@@ -117,4 +118,11 @@ export function importCopy(list: ClientList, copy: ClientList): Update {
   return { ...update, missing: [], notInCopy: unmatched };
 }
 
-export const addList = (list: ClientList, copy: ClientList): ClientList => importCopy(list, copy).list;
+/** Merges two lists of one browser, without a preview. */
+export function addList(list: ClientList, copy: ClientList): ClientList {
+  const update = importCopy(list, copy);
+  return listFillings(update.choices).reduce(
+    (each, { client, take }) => changeClient(each, client.key, take),
+    update.list,
+  );
+}
