@@ -1,11 +1,19 @@
 /** What a row says about who someone is, for `comparePeople`. */
 import { readWhole } from '../../sheets/cells.ts';
+import type { Row } from '../../sheets/row.ts';
 import { type Person, toPhoneKey } from '../people/compare-people.ts';
 import { splitName } from '../people/names.ts';
-import type { CensusRow } from './census-row.ts';
+import type { CensusTable } from './census-table.ts';
 import { toPlain } from './corrections.ts';
 import { findAge, splitAges, splitDates } from './dates.ts';
 import { readLongZipCode } from './values.ts';
+
+interface PersonRow {
+  readonly cells: Row;
+  readonly table: CensusTable;
+  /** What links the row to its family. */
+  readonly key: string;
+}
 
 /** Returns the same text for `12 Elm St Apt 4` and `12 Elm Street #4`. */
 function toStreet(address: string): string {
@@ -14,7 +22,7 @@ function toStreet(address: string): string {
 }
 
 /** An employee's home tells nothing, because a census may list one employee again after a move. */
-function readContacts({ cells, table }: CensusRow) {
+function readContacts({ cells, table }: PersonRow) {
   if (table.purpose !== 'book') return { phones: [] };
   const phones = (table.byMeaning.get('phone') ?? []).map(([column]) => toPhoneKey(cells.text(column)));
   return {
@@ -30,7 +38,7 @@ function readContacts({ cells, table }: CensusRow) {
  *
  * @param prefix of their columns for the date of birth and the age, such as `dependent.`
  */
-export function readPerson(row: CensusRow, name: string, prefix: string): Person {
+export function readPerson(row: PersonRow, name: string, prefix: string): Person {
   const { cells, table, key } = row;
   const [date = ''] = splitDates(cells.text(`${prefix}birth`));
   const [birthDate = ''] = table.readDays(date, table.day);
