@@ -1,6 +1,6 @@
 /**
  * Which plans are HSA-eligible by law. From 2026, an individual bronze or catastrophic plan is, whatever its design, if it is
- * available through an exchange (26 USC 223(c)(2)(H)). It need not be bought there.
+ * available through an exchange (26 USC 223(c)(2)(H)). It need not be bought there (IRS Notice 2026-5).
  */
 import type { PlanKind } from '../../../src/plan/kind.ts';
 import type { PlanCard, RateCard } from './rate-card.ts';
