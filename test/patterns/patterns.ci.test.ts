@@ -104,7 +104,7 @@ test('no part of a request has the format `uri`', () => {
     });
   };
   checkFormats(inputs);
-  expect(names).toContain('#/components/schemas/Plan');
+  expect(names).toContain('#/components/schemas/PlanInput');
 });
 
 describe('the search for patterns', () => {

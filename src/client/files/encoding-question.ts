@@ -61,7 +61,7 @@ export function readFirstWord(bytes: Uint8Array): EncodingReading[] {
     if (at === -1) continue;
     // A sign by itself, such as the dash in "Gold – HSA", can be judged only between its neighbors.
     const isSign = !/\w/.test(word);
-    const before = isSign ? (/\w+ $/.exec(text.slice(Math.max(0, index - 15), index))?.[0] ?? '') : '';
+    const before = isSign ? (/\b\w+ $/.exec(text.slice(Math.max(0, index - 15), index))?.[0] ?? '') : '';
     const after = isSign ? (/^ \w+/.exec(text.slice(index + word.length).slice(0, 15))?.[0] ?? '') : '';
     const start = index - before.length + Math.max(0, at - maxWordLength / 2);
     const end = Math.min(index + word.length + after.length, start + maxWordLength);
