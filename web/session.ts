@@ -1,7 +1,8 @@
 /** Who is signed in. Tokens stay in the storage of each tab. Shoppers never load `sign-in/`, which obtains them. */
 
 import type { Me } from './me.ts';
-import { hasInsurance, site, toStorageName } from './site.ts';
+import { listShownNames } from './signed-in-tabs.ts';
+import { hasInsurance, site } from './site.ts';
 import type { Visitor } from './views.ts';
 
 /** Whether the operator lets anybody read plans. */
@@ -63,25 +64,6 @@ export const signIn = async (): Promise<void> => (await loadAccount()).signIn(fa
 export const signInAsOperator = async (): Promise<void> => (await loadAccount()).signIn(true);
 
 export const signOut = (): void => void loadAccount().then((loaded) => loaded.signOut());
-
-export const signOutMarkName = toStorageName('signed-out');
-
-/** Changes with each sign-out in this browser. See `sign-in/sign-outs.ts`. */
-export const readSignOutMark = (): string => localStorage.getItem(signOutMarkName) ?? '';
-
-/** Begins the names of the locks in `sign-in/shown-grants.ts`. A sign-out thus hides all grants at once. */
-export const toShownPrefix = (): string => `${toStorageName('grant')} ${readSignOutMark()} `;
-
-/** Returns the rest of those names. There are none unless a tab is signed in. */
-export async function listShownNames(): Promise<string[]> {
-  // A browser that denies a site its storage also denies it locks.
-  const { held = [] } = isSecureContext
-    ? await navigator.locks.query().catch((): LockManagerSnapshot => ({}))
-    : {};
-  return held.flatMap(({ name }) =>
-    name?.startsWith(toShownPrefix()) ? name.slice(toShownPrefix().length) : [],
-  );
-}
 
 /**
  * Takes the provider's answer if it has just sent the user back, or else the sign-in of this tab or another open one.

@@ -3,7 +3,7 @@
  * unlike `localStorage`, they end with the tab. A frame never loads this code.
  */
 import type { Grant } from '../../src/lib/grant.ts';
-import { listShownNames, toShownPrefix } from '../session.ts';
+import { listShownNames, toShownPrefix } from '../signed-in-tabs.ts';
 
 export interface TabGrant extends Grant {
   /** Identifies the sign-in. Tabs that share one have the same ID. */

@@ -2,7 +2,7 @@
  * Carries a sign-out to every tab of the browser. It leaves a new random mark in `localStorage`, and each tab remembers
  * the mark under which it signed in. So a tab also learns of it if it was asleep at the time, or closed and restored.
  */
-import { readSignOutMark, signOutMarkName } from '../session.ts';
+import { readSignOutMark, signOutMarkName } from '../signed-in-tabs.ts';
 
 let isLeaving = false;
 
