@@ -13,15 +13,8 @@ import { findColumn, planCopay } from './columns.ts';
 import { type CellChange, compareCell } from './compare-cell.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
 import { maxCustomFields } from './custom-cells.ts';
-import { findKeyColumn, type RowKey } from './identify-row.ts';
+import { type CatalogRow, findKeyColumn } from './identify-row.ts';
 import { listRowDoubts } from './row-doubts.ts';
-import type { SheetRow } from './sheet.ts';
-
-export interface CatalogRow {
-  readonly sheet: CorrectedSheet;
-  readonly row: SheetRow;
-  readonly key: RowKey;
-}
 
 /** Error messages for a row's cells, by column. Undefined means that the cell is not in a recognized format. */
 type Faults = Map<string, string | undefined>;

@@ -12,6 +12,12 @@ import type { SheetRow } from './sheet.ts';
 /** If the row has its `objectId`, that is also the `id`, and `planYear` is empty. */
 export type RowKey = Pick<StatedPlan, 'id' | 'planYear' | 'objectId' | 'revision'>;
 
+export interface CatalogRow {
+  readonly sheet: CorrectedSheet;
+  readonly row: SheetRow;
+  readonly key: RowKey;
+}
+
 export const findKeyColumn = (sheet: CorrectedSheet): string =>
   sheet.listSources('objectId').length > 0 ? 'objectId' : 'plan';
 

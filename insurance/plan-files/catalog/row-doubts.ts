@@ -5,8 +5,7 @@ import { type CellKind, doubtCell, toDoubt } from '../../sheets/doubts.ts';
 import type { RowDoubt, UnreadableCell } from '../../sheets/row.ts';
 import { parseCustomHeader } from './columns.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
-import type { CatalogRow } from './edit-plan.ts';
-import { findKeyColumn } from './identify-row.ts';
+import { type CatalogRow, findKeyColumn } from './identify-row.ts';
 import { findSlip } from './slipped-row.ts';
 
 /** A problem, under the standard header of the value that it is about. */

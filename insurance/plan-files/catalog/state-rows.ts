@@ -6,8 +6,8 @@ import type { Finding, Item } from '../layout.ts';
 import type { StatedPlan } from '../stated-plan.ts';
 import { toComparable } from './cells.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
-import { type CatalogRow, createPlan, editPlan } from './edit-plan.ts';
-import { findKeyColumn, identifyRow } from './identify-row.ts';
+import { createPlan, editPlan } from './edit-plan.ts';
+import { type CatalogRow, findKeyColumn, identifyRow } from './identify-row.ts';
 import { listLackingColumns } from './lacking-columns.ts';
 import { listExamples } from './proposals/phrasing.ts';
 
