@@ -126,6 +126,9 @@
     - page: docs/store/import.md
       replace: --corrections my-columns.json --replace
       with: --corrections my-columns.json --default planYear=2027 --replace
+    - page: docs/store/import.md
+      replace: 2 plans have no year.
+      with: 2 plans have no year. A default year is not saved, so give it with each import.
 
 - step: '`import --replace` keeps edits.'
   examples:

@@ -49,7 +49,7 @@ export async function deleteFormerQueues(deps: FormerQueuesDeps): Promise<void> 
  */
 export async function deleteHistoryQueues(deps: FormerQueuesDeps): Promise<void> {
   const { store, rabbitmqUrl, retryDelaysMs } = deps;
-  if (!(await hasQueueMark(store, 'historyQueues'))) return;
+  if (!(await failpoint('relay.formerQueues', () => hasQueueMark(store, 'historyQueues')))) return;
   // Closing this connection returns a letter that Redis has refused to its queue, where the next call finds it.
   const admin = new AdminChannel(rabbitmqUrl);
   const queues = listHistoryQueues(retryDelaysMs).map((name) => store.names.queue(name));
