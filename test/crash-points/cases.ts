@@ -147,7 +147,7 @@ const provoked = Object.entries(flows).flatMap(([flow, steps]) =>
 /** Steps that `test/upgrade`, `test/operations` and `test/engine-faults` interrupt. */
 const elsewhere = [
   'identity.upgrade',
-  ...['get', 'store', 'ack', 'delete', 'unmark'].map((step) => `historyQueues.${step}`),
+  ...['get', 'store', 'ack', 'delete'].map((step) => `historyQueues.${step}`),
   'rebuild.request',
   'rebuild.watch',
   'backup.complete',

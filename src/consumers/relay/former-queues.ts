@@ -59,7 +59,7 @@ export async function deleteHistoryQueues(deps: FormerQueuesDeps): Promise<void>
   } finally {
     await admin.close();
   }
-  await failpoint('historyQueues.unmark', () => removeQueueMark(store, 'historyQueues'));
+  await failpoint('historyQueues.delete', () => removeQueueMark(store, 'historyQueues'));
 }
 
 /** RabbitMQ ignores the name of a missing queue. */
