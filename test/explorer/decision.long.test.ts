@@ -352,7 +352,7 @@ test('an exemption adds catastrophic plans', async () => {
 test('terms are explained by a tap, and all of them by the keyboard', async () => {
   await open(explore, parent);
   await picks.first().getByRole('button', { name: 'Silver 94' }).click();
-  expect(await page.getByRole('dialog').innerText()).toContain('Silver plans with extra savings');
+  await page.getByRole('dialog').getByText('Silver plans with extra savings').waitFor();
   await button('Close').click();
   await button('What the terms mean').press('Enter');
   await page.getByRole('dialog').getByText('Coinsurance').waitFor();

@@ -18,6 +18,7 @@ testEverywhere(shopper);
 
 async function filter(change: () => Promise<unknown>) {
   await page.getByRole('button', { name: /^Filter/ }).click();
+  await page.getByLabel('Coverage type').waitFor();
   await change();
   await page.getByRole('button', { name: /^Show \d+ plans?$/ }).click();
 }

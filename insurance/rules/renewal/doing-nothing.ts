@@ -6,7 +6,6 @@
 import type { Quote, QuoteRequest, Renewal } from '../../../src/plan/types.ts';
 import { hasOwnExchange } from '../enrollment/exchanges.ts';
 import { creditVariants } from './carried-over.ts';
-import { round } from './option.ts';
 
 export interface DoingNothing {
   /** The monthly bill in whole dollars; undefined if it is unknown. */
@@ -26,7 +25,7 @@ export function findDoingNothing(
   const { previous } = renewal;
   const assumesIncome = income !== undefined && previousIncome === undefined;
   const automatic = {
-    bill: round(renewal.netPremium),
+    bill: renewal.netPremium && Math.round(renewal.netPremium),
     needsUpdate: false,
     isCreditNew: false,
     assumesIncome,
@@ -36,7 +35,7 @@ export function findDoingNothing(
   // We have no source for how a state's own exchange renews a credit.
   const isFederal = !hasOwnExchange(state, planYear);
   if (hadNoCredit(previous)) {
-    const bill = isFederal ? round(renewal.premium) : undefined;
+    const bill = isFederal ? renewal.premium && Math.round(renewal.premium) : undefined;
     return { bill, needsUpdate: true, isCreditNew: true, assumesIncome };
   }
   const hasNews =

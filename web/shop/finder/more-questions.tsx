@@ -3,7 +3,6 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Quote } from '../../../src/plan/types.ts';
 import { t } from '../../messages/language.ts';
-import { Field } from '../../ui/field.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { type Answering, changePerson, hasFacts, listPeople, listRows } from './answers.ts';
 
@@ -35,7 +34,7 @@ export function MoreQuestions(props: Answering & { readonly quote: Quote | undef
         summary={t('Pregnancy, tobacco, immigration, job coverage')}
         hasAnswer={rows.some(hasFacts) || answers.householdSize !== '' || answers.hasExemption}
       >
-        {({ PeopleFacts }) => (
+        {({ PeopleFacts, HouseholdFacts }) => (
           <>
             <PeopleFacts
               // A yes that was about a person who has gone must not wait for another.
@@ -66,34 +65,5 @@ function Fold(props: {
       <summary id={props.id}>{props.summary}</summary>
       {isUsed && <OnDemand load={load}>{props.children}</OnDemand>}
     </details>
-  );
-}
-
-function HouseholdFacts({ answers, onChange, minSize }: Answering & { readonly minSize: number }) {
-  return (
-    <>
-      <Field for="householdSize" label={t('People on your tax return')}>
-        <input
-          id="householdSize"
-          type="number"
-          min={minSize}
-          max={50}
-          aria-describedby="why-size"
-          value={answers.householdSize}
-          onInput={({ currentTarget }) => onChange({ householdSize: currentTarget.value })}
-        />
-        <small id="why-size">
-          {t('Needed only if your return includes people who are not listed above.')}
-        </small>
-      </Field>
-      <label class="check">
-        <input
-          type="checkbox"
-          checked={answers.hasExemption}
-          onChange={() => onChange({ hasExemption: !answers.hasExemption })}
-        />
-        {t('We have a hardship or affordability exemption, so show catastrophic plans')}
-      </label>
-    </>
   );
 }

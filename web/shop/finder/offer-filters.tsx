@@ -1,24 +1,18 @@
 import type { Quote } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
-import { countPlans, t } from '../../messages/language.ts';
+import { t } from '../../messages/language.ts';
 import { toLevelName } from '../../messages/levels.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import { Field } from '../../ui/field.tsx';
 import { Amount, Choices, FilterCheckbox } from '../../ui/filters.tsx';
-import { Sheet } from '../../ui/sheet.tsx';
 import { kinds, noFilters, readKind, toFeatureName } from './quotes.ts';
 import { useYears } from './years.ts';
 
-/** The sheet that narrows the list of a quote. */
+/** The controls that narrow the list of a quote. */
 export function OfferFilters({ query, quote }: { readonly query: Query; readonly quote: Quote }) {
-  const { facets, total } = quote;
+  const { facets } = quote;
   return (
-    <Sheet
-      id="filters"
-      label={t('Filters')}
-      done={t('Show {plans}', { plans: countPlans(total) })}
-      isDoneNext
-    >
+    <>
       <Choices
         query={query}
         name="metalLevel"
@@ -45,7 +39,7 @@ export function OfferFilters({ query, quote }: { readonly query: Query; readonly
       </ul>
       <KindChoice query={query} />
       <YearChoice quote={quote} />
-    </Sheet>
+    </>
   );
 }
 

@@ -3,11 +3,11 @@ import type { Quote, QuoteItem } from '../../../src/plan/types.ts';
 import { type Query, readPage } from '../../address/query.ts';
 import { countPlans, type Text, t } from '../../messages/language.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import { FrozenWhileBusy, Link } from '../../ui/parts.tsx';
-import { openSheet } from '../../ui/sheet.tsx';
+import { openSheet, Sheet } from '../../ui/sheet.tsx';
 import { NoPlans } from './no-plans.tsx';
 import { OfferCard } from './offer-card.tsx';
-import { OfferFilters } from './offer-filters.tsx';
 import { listSorts, noFilters, readSort } from './quotes.ts';
 
 const countFilters = (query: Query): number =>
@@ -56,7 +56,16 @@ export function Offers(props: {
           </Link>
         )}
       </div>
-      <OfferFilters query={query} quote={quote} />
+      <Sheet
+        id="filters"
+        label={t('Filters')}
+        done={t('Show {plans}', { plans: countPlans(total) })}
+        isDoneNext
+      >
+        <OnDemand load={() => import('./extras.ts')}>
+          {({ OfferFilters }) => <OfferFilters query={query} quote={quote} />}
+        </OnDemand>
+      </Sheet>
       {total === 0 && (
         <div class="card">
           {filterCount > 0 ? (
