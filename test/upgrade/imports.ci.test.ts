@@ -56,7 +56,7 @@ const withoutCopay = ({ planCostShares: { copay: _, ...planCostShares }, ...plan
 const withPlainRates = ({ premiums, ...plan }) => ({
   ...plan,
   premiums: premiums
-    ?.map(({ prices, ...area }) => {
+    ?.map(({ prices = {}, ...area }) => {
       const steps = Object.entries(prices).filter(([, price], index, all) => price !== all[index - 1]?.[1]);
       return { ...area, prices: Object.fromEntries(steps) };
     })
