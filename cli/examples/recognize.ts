@@ -11,10 +11,9 @@ export function isUnchanged(stored: Plan, example: Plan): boolean {
   // A stored example may lack all of these.
   const { premiums, birthCost, diabetesCost, ...oldest } = example;
   // The plans of examples/plans.csv are marked after they are written, so a stored one may lack its mark.
-  const forms = [example, oldest, ...listWithOldLimit(example)].flatMap((form): Plan[] => [
-    form,
-    { ...form, attributes: { ...form.attributes, ...fictional } },
-  ]);
+  const forms = [example, oldest, ...listWithOldLimit(example)]
+    .flatMap(listWithOldHsa)
+    .flatMap((form): Plan[] => [form, { ...form, attributes: { ...form.attributes, ...fictional } }]);
   // Stored rates may be in another order.
   return forms.some(
     (form) =>
@@ -34,6 +33,12 @@ function listWithOldLimit(example: Plan): Plan[] {
     familyOutOfPocketLimit: family,
   };
   return [{ ...example, planCostShares: { ...example.planCostShares, ...limits } }];
+}
+
+/** A stored bronze or catastrophic example may say that it is not HSA-eligible. */
+function listWithOldHsa(form: Plan): Plan[] {
+  if (!/Bronze|Catastrophic/.test(form.metalLevel ?? '')) return [form];
+  return [form, { ...form, attributes: { ...form.attributes, hsaEligible: 'No' } }];
 }
 
 /** Whether a stored example would count as a real plan, although its insurer or its rates are still made up. */
