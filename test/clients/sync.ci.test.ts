@@ -16,7 +16,7 @@ const toBrief = ({ org }, key, more = {}) => ({
 });
 const listKeys = async (source) => Object.keys(await source.read()).sort();
 
-test.concurrent('a bad export, or a missing year, stops the sync with a line of JSON', async () => {
+test('a bad export, or a missing year, stops the sync with a line of JSON', async () => {
   const source = openSource();
   const rows = makeRows(20);
   await source.syncRows(rows);
@@ -41,7 +41,7 @@ test.concurrent('a bad export, or a missing year, stops the sync with a line of 
   expect(await source.read()).toEqual(before);
 });
 
-test.concurrent("copies, imports, and other sources' plans are out of reach", async () => {
+test("copies, imports, and other sources' plans are out of reach", async () => {
   const source = openSource();
   const rows = makeRows(2);
   await source.syncRows(rows);
@@ -60,7 +60,7 @@ test.concurrent("copies, imports, and other sources' plans are out of reach", as
   expect(await source.syncRows([rows[0], ...dental])).toMatchObject({ code: 0, labeled: 1 });
 });
 
-test.concurrent('a row adopts an imported plan without its guessed copay, and any account goes on', async () => {
+test('a row adopts an imported plan without its guessed copay, and any account goes on', async () => {
   const source = openSource();
   const rows = makeRows(8);
   const sheet = toSheet(rows).replace('Team', 'Team,planCopay').replaceAll('North', 'North,63');
@@ -74,7 +74,7 @@ test.concurrent('a row adopts an imported plan without its guessed copay, and an
   expect(await source.sync(next, { subject: 'other' })).toMatchObject({ code: 0, changed: 1, deleted: 1 });
 });
 
-test.concurrent('a file may change an edit that it has taken over, and another edit still counts', async () => {
+test('a file may change an edit that it has taken over, and another edit still counts', async () => {
   const source = openSource();
   const [row, other] = makeRows(2);
   await source.syncRows([row, other]);
@@ -89,7 +89,7 @@ test.concurrent('a file may change an edit that it has taken over, and another e
   });
 });
 
-test.concurrent('brief JSON in several files is completed from the stored plans, and each must have plans', async () => {
+test('brief JSON in several files is completed from the stored plans, and each must have plans', async () => {
   const source = openSource();
   const files = [];
   for (const key of ['A', 'B']) files.push(await source.write(toLines([toBrief(source, key)]), 'ndjson'));
@@ -111,7 +111,7 @@ test.concurrent('brief JSON in several files is completed from the stored plans,
   expect(await source.read()).toEqual(stored);
 });
 
-test.concurrent('nothing is written if the API would refuse the last transaction', async () => {
+test('nothing is written if the API would refuse the last transaction', async () => {
   const source = openSource();
   const plans = Array.from({ length: 60 }, (_, at) =>
     toBrief(source, `J${at}`, at === 59 ? { state: 'TZ' } : {}),
@@ -121,7 +121,7 @@ test.concurrent('nothing is written if the API would refuse the last transaction
   expect(await source.read()).toEqual({});
 });
 
-test.concurrent('variants get the rates of a table as in a first sync, even while one is withdrawn', async () => {
+test('variants get the rates of a table as in a first sync, even while one is withdrawn', async () => {
   const source = openSource();
   const toFiles = (variants, rate) => {
     const rows = variants.map((variant) => `S-${variant},2027,PPO,2027-01-01,500,X-ray,yes,$30\n`);
@@ -140,7 +140,7 @@ test.concurrent('variants get the rates of a table as in a first sync, even whil
   expect((await source.read())['S-00'].plan.premiums).toMatchObject([{ prices: { 0: 410 } }]);
 });
 
-test.concurrent("a plan's own copay stays although a sync makes it the highest", async () => {
+test("a plan's own copay stays although a sync makes it the highest", async () => {
   const source = openSource();
   const sheet = toSheet(makeRows(1)).replace('Team', 'Team,planCopay').replace('North', 'North,40');
   await source.run(['import', await source.write(sheet), '--accept-columns', '--default', 'planYear=2027']);
@@ -149,7 +149,7 @@ test.concurrent("a plan's own copay stays although a sync makes it the highest",
   expect((await source.read()).P0.plan.planCostShares.copay).toBe(40);
 });
 
-test.concurrent('CMS files are refused', async () => {
+test('CMS files are refused', async () => {
   const source = openSource();
   const files = await Promise.all(
     Object.values(writeMarket([{ number: 1 }])).map((text) => source.write(text)),
@@ -160,7 +160,7 @@ test.concurrent('CMS files are refused', async () => {
   });
 });
 
-test.concurrent('a request that is refused for now, or whose answer is lost, is repeated, and writes once', async () => {
+test('a request that is refused for now, or whose answer is lost, is repeated, and writes once', async () => {
   const later = (status) => new Response('{}', { status, headers: { 'retry-after': '1' } });
   const faults = [async () => later(429), async (forward) => (await forward()) && later(503)];
   const source = openSource(
@@ -173,7 +173,7 @@ test.concurrent('a request that is refused for now, or whose answer is lost, is 
   expect([faults.length, items.length]).toEqual([0, 60]);
 });
 
-test.concurrent.each([
+test.each([
   ['that it writes', 'P0'],
   ['that it does not write', 'P1'],
 ])('an edit of a plan %s, while a sync runs, stays and gives status 3', async (_, key) => {
@@ -193,7 +193,7 @@ test.concurrent.each([
   expect((await source.read())[key].plan.benefits[0].copay).toBe(70);
 });
 
-test.concurrent("a declared market's benchmark follows a deletion, a creation, and an undo of plans with variants", async () => {
+test("a declared market's benchmark follows a deletion, a creation, and an undo of plans with variants", async () => {
   const source = openSource();
   const toPlans = (number) =>
     makeVariants(undefined, { number, org: source.org }).map((plan) => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { makeRows, openSource, setPrice, toSheet } from './synced-source.ts';
 
-test.concurrent('a sync creates, changes, and deletes plans, and then needs no request for any of them', async () => {
+test('a sync creates, changes, and deletes plans, and then needs no request for any of them', async () => {
   const paths = [];
   const source = openSource((request, forward) => {
     paths.push(new URL(request.url).pathname);
@@ -27,7 +27,7 @@ test.concurrent('a sync creates, changes, and deletes plans, and then needs no r
   expect(await source.read()).toEqual(stored);
 });
 
-test.concurrent('one run names a contradicted edit, an edited plan that is gone, and a cut, and writes nothing', async () => {
+test('one run names a contradicted edit, an edited plan that is gone, and a cut, and writes nothing', async () => {
   const source = openSource();
   const rows = makeRows(3);
   await source.syncRows(rows);
@@ -42,7 +42,7 @@ test.concurrent('one run names a contradicted edit, an edited plan that is gone,
   expect(await source.read()).toEqual(before);
 });
 
-test.concurrent('a sheet that is not in UTF-8 stops a sync, until its encoding is named', async () => {
+test('a sheet that is not in UTF-8 stops a sync, until its encoding is named', async () => {
   const source = openSource();
   const sheet = toSheet(makeRows(2, { team: 'Ni\x96os' }));
   const args = await source.toSheetArgs(sheet);
