@@ -182,7 +182,6 @@ test('Files imports into the organization for which it has checked the file', as
   await page.getByText(/Plan 1 of plans.ndjson was skipped/).waitFor();
   await choose(mine.org);
   await page.getByText(`This import is for ${theirs.org}.`).waitFor();
-  await press('Use the file’s values instead');
   await page.locator('button.go[type=submit]').click();
   await untilNames('Mine', 'Theirs 3');
 });
