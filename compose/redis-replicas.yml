@@ -13,7 +13,7 @@ x-server: &server
   image: redis:${REDIS_VERSION}
   restart: unless-stopped
   logging: { driver: local }
-  # Redis would not collect the processes that the start scripts leave behind.
+  # Without it, the start script would ignore the signal to stop.
   init: true
   entrypoint: [sh, /start.sh]
   environment: { REDIS_MEMORY: '${REDIS_MEMORY:-0}' }
@@ -21,13 +21,12 @@ x-server: &server
   stop_grace_period: 30s
   healthcheck: &healthcheck
     # Waits for as long as Redis is loading its data, so that only a Redis that does not answer becomes unhealthy.
-    # With `replica-serve-stale-data no`, it answers MASTERDOWN until the Sentinels have started.
     test:
       - CMD-SHELL
       - |
         export REDISCLI_AUTH=$$(cat /run/secrets/redis_password)
         while reply=$$(timeout 5 redis-cli ping); [ "$${reply%% *}" = LOADING ]; do sleep 1; done
-        [ "$$reply" = PONG ] || [ "$${reply%% *}" = MASTERDOWN ]
+        [ "$$reply" = PONG ]
     interval: 3s
     timeout: 1h
     retries: 40
@@ -65,19 +64,19 @@ services:
     entrypoint: [sh, /start.sh]
     command: [server]
     environment: { REDIS_MEMORY: '${REDIS_MEMORY:-0}' }
-    volumes: [./redis/start.sh:/start.sh:ro, ./redis/rejoin.sh:/rejoin.sh:ro]
+    volumes: [./redis/start.sh:/start.sh:ro]
 
   redis2:
     <<: *server
     hostname: redis2
     command: [server, redis]
-    volumes: [redis2:/data, ./redis/start.sh:/start.sh:ro, ./redis/rejoin.sh:/rejoin.sh:ro]
+    volumes: [redis2:/data, ./redis/start.sh:/start.sh:ro]
 
   redis3:
     <<: *server
     hostname: redis3
     command: [server, redis]
-    volumes: [redis3:/data, ./redis/start.sh:/start.sh:ro, ./redis/rejoin.sh:/rejoin.sh:ro]
+    volumes: [redis3:/data, ./redis/start.sh:/start.sh:ro]
 
   sentinel1:
     <<: *sentinel

@@ -11,6 +11,7 @@ import { toEndpoints } from './endpoints.ts';
 import { type EngineKind, provideEngines, readEngineKind } from './engines/engine-kind.ts';
 import { adviseOnFirstStart, hasNoVolumes, takeBackFirstStart } from './engines/first-start.ts';
 import { noticeMove } from './engines/place.ts';
+import { describeUnfitRedis } from './engines/redis.ts';
 import { requireExternal, untilLoaded } from './external.ts';
 import { type Environment, type Instance, makeFolder, replicasFile, replicasVariable } from './instance.ts';
 import type { Part, PartEvent } from './part.ts';
@@ -93,6 +94,11 @@ async function launch(options: StartOptions): Promise<Launched> {
   noticeMove(instance, print);
   await provideEngines(instance, { external: endpoints.external, kind, print, signal });
   signal?.throwIfAborted();
+  const unfit = instance.hasReplicas && !endpoints.external.has('redis') && describeUnfitRedis(env['PATH']);
+  if (unfit)
+    throw new ExplainedError(
+      `${unfit} Put a newer redis-server first on the PATH. See docs/operate/redis.md#redis-with-replicas`,
+    );
   const parts = makeParts(instance, endpoints).filter(
     (part) => options.parts?.includes(part.name) ?? !part.spare,
   );

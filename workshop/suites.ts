@@ -4,6 +4,7 @@ import { containers, debian12, debian13 } from './tools/debian.ts';
 import { engines } from './tools/engines.ts';
 import { jsonSchemaSuite } from './tools/json-schema-suite.ts';
 import { keycloak } from './tools/keycloak.ts';
+import { groupRedis } from './tools/newer-engines.ts';
 import { newman } from './tools/newman.ts';
 import { oasdiff } from './tools/oasdiff.ts';
 import { openapiGenerator } from './tools/openapi-generator.ts';
@@ -86,7 +87,13 @@ export const suites: readonly Suite[] = [
   tests('published', 1_200, ['test/published'], { programs: ['chromium', 'git'] }),
   tests('model', 240, ['workshop/model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
-  onEngines('store', 240, { hasOwnRedisOnly: true, isRepeated: true, programs: ['busybox', 'openssl'] }),
+  onEngines('store', 240, {
+    hasOwnRedisOnly: true,
+    isRepeated: true,
+    programs: ['busybox', 'openssl'],
+    ciTools: [groupRedis],
+    longTools: [groupRedis],
+  }),
   // It needs an index without other plans.
   onEngines('main-job', 60, { lock: 'engines', isRepeated: true }),
   onEngines('engine-faults', 540, { lock: 'engines', programs: ['chromium'], long: true }),
@@ -155,7 +162,7 @@ export const suites: readonly Suite[] = [
     long: true,
   }),
   // It starts its own Redis servers and Sentinels, and for the chaos test its own instance.
-  tests('failover', 540, ['test/failover'], { tools: [engines], lock: 'machine', long: true }),
+  tests('failover', 540, ['test/failover'], { tools: [engines, groupRedis], lock: 'machine', long: true }),
   // It starts its own instance, which can time out beside other suites.
   tests('package', 240, ['test/package'], { tools: [engines], lock: 'machine', long: true }),
   // It installs the engines anew, in a root file system of each release.

@@ -126,6 +126,16 @@ tests:
     input_series:
       - { series: 'planbase_info{role="api"}', values: 1x20 }
       - { series: planbase_sweeper_leading, values: 1x20 }
+      - { series: 'planbase_redis_awaited{instance="a",server="redis2:6379"}', values: 1x20 }
+      - { series: 'planbase_redis_awaited{instance="b",server="redis2:6379"}', values: 1x20 }
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 5m
+        exp_samples: [{ labels: 'ALERTS{alertname="PlanbaseRedisPaused", alertstate="firing", server="redis2:6379", severity="page"}', value: 1 }]
+  - interval: 1m
+    input_series:
+      - { series: 'planbase_info{role="api"}', values: 1x20 }
+      - { series: planbase_sweeper_leading, values: 1x20 }
       - { series: 'planbase_stream_bytes', values: 81x20 }
       - { series: 'planbase_stream_limit_bytes', values: 100x20 }
     promql_expr_test:

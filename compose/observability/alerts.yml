@@ -76,6 +76,13 @@ groups:
         annotations:
           summary: Redis has lost confirmed writes
           description: Keep writers out, and run `planbase recover`, which also names the times that it cannot check. If it finds nothing, see the log line `redis has lost confirmed writes`.
+      - alert: PlanbaseRedisPaused
+        expr: max by (server) (planbase_redis_awaited) == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: 'Redis confirms no writes, and waits for the server {{ $labels.server }}'
+          description: Start that server with its data. `planbase doctor` says more, and what to do if its disk is gone.
       - alert: PlanbaseRedisMemory
         expr: max(planbase_redis_memory_bytes) > 0.8 * max(planbase_redis_memory_limit_bytes)
         for: 5m

@@ -100,6 +100,11 @@ apply_memory() {
   put "$record" "$wanted"
 }
 
+# The start script of Planbase 1.7.2 gave a server the priority 0 until it had caught up, and kept the real one in a file.
+restore_priority() {
+  if [ -s "$file.priority" ] && [ "$(get replica-priority)" = 0 ]; then put replica-priority "$(cat "$file.priority")"; fi
+}
+
 # The changes are made in a draft, so that a crash never leaves a file without a password or a limit.
 if [ -e "$file" ]; then
   # The image's entry point adds its modules to the command line. In a failover, Redis writes them to this file, too,
@@ -109,13 +114,24 @@ else
   print_first_settings > "$draft"
 fi
 apply_password
-if [ "$role" = server ]; then apply_memory; fi
+if [ "$role" = server ]; then
+  apply_memory
+  restore_priority
+  # While a replica gets its copy, the primary keeps the new writes for it, and starts over if they exceed this limit.
+  grep -Eq '^client-output-buffer-limit (replica|slave) ' "$draft" || put 'client-output-buffer-limit replica' '1gb 0 0'
+fi
 # A saved file may have 1000, with which the Sentinels can take a new primary for dead before they have connected to it.
 sed -i 's/^\(sentinel down-after-milliseconds planbase\) 1000$/\1 1500/' "$draft"
 sync "$draft"
 mv "$draft" "$file"
+rm -f "$file.priority"
 # The entry point runs Redis without root, but hands over the file only in an otherwise empty volume.
 chown redis:redis /data "$file"
 set -- docker-entrypoint.sh redis-server "$file"
 if [ "$role" = sentinel ]; then exec "$@" --sentinel; fi
-exec sh /rejoin.sh planbase sentinel1:26379,sentinel2:26379,sentinel3:26379 "$@"
+# The Sentinels need this time to replace a primary. Otherwise, writes would pause until it has loaded and copied its data.
+sleep 3
+# A server gives no full copy until Planbase allows it (src/store/PROTOCOL.md). These arguments override the file, in
+# which a failover may have saved such a permission.
+exec "$@" --repl-diskless-sync-delay 2147483647 --repl-diskless-sync yes --repl-diskless-sync-max-replicas 0 \
+  --min-replicas-to-write 1 --replica-serve-stale-data yes

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join } from 'node:path';
 import { RedisClient } from 'bun';
+import { describeTooOld, groupSettings } from '../../src/store/sentinels/server.ts';
 import type { Instance } from '../instance.ts';
 import type { Part } from '../part.ts';
 import type { PortName } from '../ports.ts';
@@ -53,7 +54,6 @@ function toPart(
  */
 function replicatedParts(instance: Instance): Part[] {
   const { ports, engineFolder } = instance;
-  const sentinelAddresses = sentinels.map(({ port }) => `127.0.0.1:${ports[port]}`).join(',');
   const withFile = (folder: string, lines: readonly string[], ...options: readonly string[]) => {
     const file = join(engineFolder, folder, 'server.conf');
     return {
@@ -70,25 +70,21 @@ function replicatedParts(instance: Instance): Part[] {
         ...redisSettings(instance, join(engineFolder, folder)),
         port: ports[port],
         'repl-backlog-size': '256mb',
-        'repl-diskless-sync-delay': 0,
       };
       const lines = [
         ...Object.entries(settings).map(([key, value]) => `${key} ${quote(String(value))}`),
         // Own users for Sentinels and replicas, so that a test can cut off each from a server.
         ...['sentinel', 'replica'].map((user) => `user ${user} on >${user} ~* &* +@all`),
+        'client-output-buffer-limit replica 1gb 0 0',
         'masteruser replica',
         'masterauth replica',
         ...(port === 'redis' ? [] : [`replicaof 127.0.0.1 ${ports.redis}`]),
       ];
-      const { command, prepare } = withFile(folder, lines);
-      // The script is copied, because the engines' user may have no access to the checkout.
-      const script = join(engineFolder, folder, 'rejoin.sh');
+      const { command, prepare } = withFile(folder, lines, ...toArguments(groupSettings));
+      // The Sentinels need this time to replace a primary that has crashed.
       return toPart(instance, name, port, {
-        command: ['sh', script, 'planbase', sentinelAddresses, ...command],
-        async prepare() {
-          await prepare();
-          writeEngineFile(script, readFileSync(join(instance.root, 'compose/redis/rejoin.sh'), 'utf8'));
-        },
+        command: ['sh', '-c', 'sleep 3; exec "$@"', 'sh', ...command],
+        prepare,
       });
     }),
     ...sentinels.map(({ name, port }) => {
@@ -111,14 +107,25 @@ function replicatedParts(instance: Instance): Part[] {
   ];
 }
 
+/** Returns why the `redis-server` on a PATH cannot run with Sentinels; undefined if it can. */
+export function describeUnfitRedis(path: string | undefined): string | undefined {
+  const program = Bun.which('redis-server', { PATH: path ?? '' });
+  if (program === null) return 'There is no redis-server.';
+  const printed = Bun.spawnSync([program, '--version']).stdout.toString();
+  const [, version] = /v=(\S+)/.exec(printed) ?? [];
+  return describeTooOld(`${printed.startsWith('Valkey') ? 'valkey' : 'redis'}_version:${version}`);
+}
+
 /** For a value in a configuration file, such as a path with a space. */
 const quote = (value: string) => `"${value.replace(/["\\]/g, '\\$&')}"`;
 
 /** Returns the command line. */
 export function redisCommand(instance: Instance, folder: string): string[] {
-  const settings = Object.entries(redisSettings(instance, folder));
-  return ['redis-server', ...settings.flatMap(([name, value]) => [`--${name}`, value])];
+  return ['redis-server', ...toArguments(redisSettings(instance, folder))];
 }
+
+const toArguments = (settings: Readonly<Record<string, string>>) =>
+  Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
 
 /** Every write is on disk before it is acknowledged, and nothing is evicted. */
 function redisSettings({ ports }: Instance, folder: string): Record<string, string> {

@@ -72,7 +72,9 @@ export const restore = defineCommand(
           throw new BackupError(`${unknown} Nothing was written. Use that version, or an earlier backup.`);
         if (check) return `The backup is undamaged: ${describe(manifest)}, in ${folder}.`;
         const source = { folder, manifest, counted: counting(signal, onProgress) };
-        await withEngines(config, (engines) => (history ? restoreHistory : restoreStore)(engines, source));
+        await withEngines(config, (engines) => (history ? restoreHistory : restoreStore)(engines, source), {
+          guards: true,
+        });
         if (history) return 'The history has all revisions of the backup.';
         return `The store is restored: ${describe(manifest)}. You can now start Planbase.`;
       }),

@@ -6,10 +6,11 @@ import { hidePasswords } from '../lib/hide-passwords.ts';
 import { createLogger } from '../lib/log.ts';
 import { checkElasticsearch } from '../maintenance/doctor/check-elasticsearch.ts';
 import { checkFormat } from '../maintenance/doctor/check-format.ts';
+import { checkGroup, surveyGroup } from '../maintenance/doctor/check-group.ts';
 import { checkAdmission, checkIssuer, checkToken } from '../maintenance/doctor/check-issuer.ts';
 import { checkLosses } from '../maintenance/doctor/check-losses.ts';
 import { checkQueues, checkQueuesAreListed, checkRabbitmq } from '../maintenance/doctor/check-rabbitmq.ts';
-import { checkRedis, checkSentinels } from '../maintenance/doctor/check-redis.ts';
+import { checkRedis, toCli } from '../maintenance/doctor/check-redis.ts';
 import { describeFailedCheck, isRefusedLogin } from '../maintenance/doctor/failed-check.ts';
 import type { Finding, Note } from '../maintenance/doctor/finding.ts';
 import { checkKernel } from '../maintenance/doctor/kernel.ts';
@@ -18,7 +19,7 @@ import { Names } from '../names.ts';
 import { openAuthentication } from '../roles/authentication.ts';
 import { closeStore, openStore, untilReady } from '../store/connection.ts';
 import { checkDurability } from '../store/durability.ts';
-import { Sentinels } from '../store/sentinels.ts';
+import { findPause } from '../store/sentinels/explain.ts';
 import { defineCommand, exitCodes, type Values } from './command.ts';
 import { withConfig } from './with-config.ts';
 
@@ -59,18 +60,13 @@ async function checkAll(config: Config, values: Values<typeof options>, env: Env
   const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
   // HTTPS indicates production, because the token issuer of `./dev up` has no TLS.
   const isProduction = authIssuer.startsWith('https:');
-  const redisSettings = redisSentinels === undefined ? 'REDIS_URL' : 'REDIS_URL and REDIS_SENTINELS';
   const searchSetting = `ELASTICSEARCH_URLS${config.elasticsearchApiKey === undefined ? '' : ' and ELASTICSEARCH_API_KEY'}`;
   // The printed commands need this file as an option, because neither curl nor redis-cli reads the variable.
   const caFile = env['NODE_EXTRA_CA_CERTS'] ? resolve(env['NODE_EXTRA_CA_CERTS']) : undefined;
-  // They connect now, so that they are ready if Redis does not answer.
-  const sentinels = new Sentinels(
-    redisSentinels ?? [],
-    config.redisSentinelName,
-    redisUrl.startsWith('rediss:'),
-  );
   const found = await Promise.all([
-    orUnreachable('redis', redisSettings, withRedis(config, caFile), () => checkSentinels(sentinels)),
+    redisSentinels === undefined
+      ? orUnreachable('redis', 'REDIS_URL', withRedis(config, caFile))
+      : withGroup(config, caFile),
     orUnreachable('rabbitmq', 'RABBITMQ_URL', checkRabbitmq(rabbitmqUrl)),
     management === undefined
       ? checkLocalQueues(config, env)
@@ -92,7 +88,7 @@ async function checkAll(config: Config, values: Values<typeof options>, env: Env
             checkToken(openAuthentication(config, logger, async () => token).authenticate, token),
           ),
         ]),
-  ]).finally(() => sentinels.close());
+  ]);
   const results = found.flat();
   const lines = json ? results.map((result) => JSON.stringify(result)) : toReport(results);
   for (const line of lines) console.log(hidePasswords(line));
@@ -109,12 +105,11 @@ async function orUnreachable(
   part: Finding['part'],
   setting: string,
   checking: Promise<(Finding | Note)[]>,
-  findCauses: () => Promise<Finding[]> = async () => [],
 ): Promise<(Finding | Note)[]> {
   try {
     return await checking;
   } catch (error) {
-    return [describeFailedCheck(part, setting, error), ...(await findCauses())];
+    return [describeFailedCheck(part, setting, error)];
   }
 }
 
@@ -135,6 +130,20 @@ async function checkLocalQueues(config: Config, env: Environment): Promise<(Find
 
 async function withManagement(url: string, config: Config): Promise<(Finding | Note)[]> {
   return [...(await checkQueues(url, config)), ...(await checkQueuesAreListed(url, config))];
+}
+
+/** Checks every server that the Sentinels know, and then the primary like a single server. */
+async function withGroup(config: Config, caFile: string | undefined): Promise<(Finding | Note)[]> {
+  const store = openStore(config, logger, new Names(config.namePrefix));
+  const group = await surveyGroup(store).finally(() => closeStore(store));
+  const findings = checkGroup(group, (address) => {
+    const [, hostname = '', port = ''] = /^(.*):(\d+)$/.exec(address) ?? [];
+    return toCli(new URL(config.redisUrl), { hostname, port }, caFile);
+  });
+  // In a pause, the primary answers no reads either, and the findings say why.
+  if (group.servers.length > 0 && findPause(group) !== undefined) return findings;
+  const settings = 'REDIS_URL and REDIS_SENTINELS';
+  return [...(await orUnreachable('redis', settings, withRedis(config, caFile))), ...findings];
 }
 
 async function withRedis(config: Config, caFile: string | undefined): Promise<(Finding | Note)[]> {

@@ -61,7 +61,7 @@ export const processSettings = {
   redisReplicas: optional(
     'REDIS_REPLICAS',
     integer(0, 10),
-    'Replicas that must have a write before it is confirmed. Defaults to all that Sentinel or a cluster could promote, and otherwise to none. Set 0 for ElastiCache with synchronous durability',
+    'Replicas that must have a write before it is confirmed. Defaults to all that a cluster could promote, and otherwise to none. Not allowed with `REDIS_SENTINELS`. Set 0 for ElastiCache with synchronous durability',
   ),
   rabbitmqUrl: required('RABBITMQ_URL', url('amqp:', 'amqps:'), 'RabbitMQ connection URL'),
   elasticsearchUrls: required('ELASTICSEARCH_URLS', urls('http:', 'https:'), 'Elasticsearch nodes'),

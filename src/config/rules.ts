@@ -20,6 +20,10 @@ export function findConflicts(config: Config): string[] {
     mistakes.push(
       'ELASTICSEARCH_API_KEY is set, and ELASTICSEARCH_URLS has a user or password; remove one of them',
     );
+  if (config.redisSentinels !== undefined && config.redisReplicas !== undefined)
+    mistakes.push(
+      'REDIS_REPLICAS cannot be used with REDIS_SENTINELS, where a write is confirmed when two servers have it; remove REDIS_REPLICAS',
+    );
   return mistakes;
 }
 

@@ -1,3 +1,4 @@
+import type { Guard } from '../store/sentinels/guard.ts';
 import { shortSeconds } from './buckets.ts';
 import type { Metrics } from './metrics.ts';
 
@@ -39,4 +40,13 @@ export function measureRedis(metrics: Metrics, connected: () => boolean) {
     Number(connected()),
   );
   return { skipped: (reader: string) => skipped.inc({ reader }) };
+}
+
+/** Measures which Redis servers keep writes paused. */
+export function measureGroup(metrics: Metrics, guard: Pick<Guard, 'pause'>): void {
+  metrics.gauge(
+    'planbase_redis_awaited',
+    'With Sentinels, 1 for each Redis server that the group waits for while it confirms no writes.',
+    () => (guard.pause?.awaited ?? []).map((server) => [{ server }, 1] as const),
+  );
 }

@@ -13,7 +13,7 @@ import { StoreIdentity } from '../maintenance/identity/store-identity.ts';
 import { type BulkMeter, measureBulks } from '../metrics/bulk.ts';
 import { measurePauses, type PauseMeter } from '../metrics/pauses.ts';
 import { measureProjection, type ProjectionMeter } from '../metrics/projection.ts';
-import { measureRedis } from '../metrics/store.ts';
+import { measureGroup, measureRedis } from '../metrics/store.ts';
 import { Names } from '../names.ts';
 import {
   closeStore,
@@ -25,6 +25,7 @@ import {
 } from '../store/connection.ts';
 import { requireIndexable, watchDurability } from '../store/durability.ts';
 import { lossesIn } from '../store/indexing/pipeline.ts';
+import { Guard } from '../store/sentinels/guard.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
 
@@ -76,6 +77,8 @@ export async function runConsumerRole(
 ): Promise<void> {
   const names = new Names(config.namePrefix);
   const store = openStore(config, logger, names);
+  const guard = new Guard(store);
+  measureGroup(metrics, guard);
   watchDurability(store);
   watchSharedSettings(store, name, sharedSettings(config));
   store.unreadable.meter = measureRedis(metrics, () => isConnected(store));
@@ -134,6 +137,7 @@ export async function runConsumerRole(
   await backgroundTasks;
   await checking;
   await search.close();
+  await guard.stop();
   closeStore(store);
   await stopHealth();
 }

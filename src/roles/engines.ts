@@ -5,12 +5,17 @@ import { describeEarlier, isEarlierFormat } from '../format.ts';
 import { Failure } from '../lib/failure.ts';
 import { createLogger } from '../lib/log.ts';
 import { Names } from '../names.ts';
+import { NotReplicatedError, untilReplicated } from '../store/barrier.ts';
 import { closeStore, openStore, type RedisAddress, type Store, untilReady } from '../store/connection.ts';
 import { asFailure } from '../store/errors.ts';
 import { RefusedDatabaseError } from '../store/refused-database.ts';
+import { pausePage } from '../store/sentinels/explain.ts';
+import { Guard } from '../store/sentinels/guard.ts';
 import { readFormat } from '../store/upgrade.ts';
 
 const connectMs = 10_000;
+/** How long to wait for a replica. A new group needs about five seconds. */
+const firstCopyMs = 30_000;
 /**
  * The timeout of a command's requests to Elasticsearch, where a page of a scan may take long. It must stay far below
  * `index.gc_deletes`, the time for which the index remembers deletes.
@@ -20,25 +25,46 @@ const searchTimeoutMs = 30_000;
 interface Needs {
   /** Whether the work is also right for a store of an earlier format. No command converts one. */
   readonly acceptsEarlierFormat?: boolean;
+  /** Whether the command may be the first to use a new Redis with replicas, and must then let those get their copies. */
+  readonly guards?: boolean;
 }
 
 /** Calls `work` with a connection to Redis, and closes it. Throws `Failure('unavailable')`. */
 export async function withStore<T>(
   config: RedisAddress & Pick<Config, 'namePrefix'>,
   work: (store: Store) => Promise<T>,
-  { acceptsEarlierFormat = false }: Needs = {},
+  { acceptsEarlierFormat = false, guards = false }: Needs = {},
 ): Promise<T> {
   // Commands report errors themselves, so the logger is silent.
   const store = openStore(config, createLogger('command', 'silent'), new Names(config.namePrefix));
+  const guard = guards ? new Guard(store) : undefined;
   try {
     await untilReady(store.redis, connectMs).catch((error: unknown) => {
       if (!(error instanceof RefusedDatabaseError)) throw asFailure(error);
       throw new Failure('unavailable', `${error.message} ${error.remedy}`);
     });
+    if (guard !== undefined) await untilFollowed(store, guard);
     if (!acceptsEarlierFormat) await refuseEarlierFormat(store);
     return await work(store);
   } finally {
+    await guard?.stop();
     closeStore(store);
+  }
+}
+
+/** Waits until Redis can confirm writes. */
+async function untilFollowed({ redis }: Store, guard: Guard): Promise<void> {
+  const endsMs = performance.now() + firstCopyMs;
+  for (;;) {
+    try {
+      await untilReady(redis, connectMs);
+      return await untilReplicated(redis);
+    } catch (error) {
+      if (performance.now() < endsMs && error instanceof NotReplicatedError) continue;
+      throw guard.pause
+        ? new Failure('unavailable', `${guard.pause.text} See ${pausePage}.`)
+        : asFailure(error);
+    }
   }
 }
 

@@ -15,7 +15,7 @@ import { IdentityGate } from '../maintenance/identity/identity-gate.ts';
 import { StoreIdentity } from '../maintenance/identity/store-identity.ts';
 import { measurePauses } from '../metrics/pauses.ts';
 import { measureRelay, measureSweeper } from '../metrics/relay.ts';
-import { measureRedis } from '../metrics/store.ts';
+import { measureGroup, measureRedis } from '../metrics/store.ts';
 import { Names } from '../names.ts';
 import {
   closeStore,
@@ -27,6 +27,7 @@ import {
 } from '../store/connection.ts';
 import { requireIndexable, watchDurability } from '../store/durability.ts';
 import { lossesIn } from '../store/indexing/pipeline.ts';
+import { Guard } from '../store/sentinels/guard.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
 
@@ -54,6 +55,8 @@ export async function runRelay(
   const findReason = () => pause.reason ?? gate.refusal;
   const state = () => toState(isReady && gate.refusal === undefined, signal);
   const stopHealth = serveHealth(config.apiHost, config.healthPort, state, metrics, findReason);
+  const guard = new Guard(store);
+  measureGroup(metrics, guard);
   watchDurability(store);
   watchSharedSettings(store, 'relay', sharedSettings(config));
   const blocking = openBlocking(config, logger);
@@ -92,6 +95,7 @@ export async function runRelay(
   }
   await search.close();
   blocking.disconnect();
+  await guard.stop();
   closeStore(store);
   await stopHealth();
 }

@@ -10,6 +10,10 @@ import { toReason } from '../lib/error-reason.ts';
  * the position of the last command that this connection itself has replicated, so a read would wait for nothing.
  * `PUBLISH`, which is replicated but not stored, moves the position past all that the connection has seen. A cluster
  * does not replicate `PUBLISH`, so there a script sets and deletes a key, for the replicas only.
+ *
+ * With Sentinels, the data must also be on the disks, which `WAITAOF` tells. After a full copy, a server acknowledges
+ * writes long before its file has that copy. `WAIT` still comes first, because a replica answers before it syncs its
+ * file, and then says nothing for up to a second unless it is asked again.
  */
 
 /** The replicas of the primary that a connection leads to. */
@@ -18,24 +22,13 @@ export interface Replicas {
   readonly required: number;
   /** How many replicas there are, including those that are down. */
   readonly known: number;
-  /** What the Sentinels say about the replicas; undefined if there are none, or none answers. */
-  readonly health?: ReplicaHealth;
-  /** Returns `required` as it is now. It is set while a replica that does not count yet may begin to answer `WAIT`. */
-  readonly recount?: () => Promise<number>;
-}
-
-export interface ReplicaHealth {
-  /** How many replicas have loaded their copy, and follow the primary. */
-  readonly inSync: number;
-  /** How many replicas the Sentinels could promote. */
-  readonly promotable: number;
 }
 
 /** Each `WAIT` is short, because it blocks the connection, and because the number of required replicas can change. */
 const waitMs = 100;
 /** How long to wait for the replicas in total. After that, the reply counts as lost, as on a broken connection. */
 const patienceMs = 3_000;
-const channel = 'planbase:barrier';
+export const barrierChannel = 'planbase:barrier';
 /**
  * Replaces `PUBLISH` in a cluster. `allow-oom` lets deletes pass the barrier when Redis is out of memory.
  * `REPL_REPLICA` keeps the key out of the append-only file, so that reads do not wait for the primary's disk.
@@ -45,7 +38,7 @@ redis.set_repl(redis.REPL_REPLICA)
 redis.call('SET', KEYS[1], '')
 redis.call('DEL', KEYS[1])`;
 /** Errors from a former primary: it is a replica now, became one during the `WAIT`, or has lost its cluster. */
-const demoted = /^(UNBLOCKED|MOVED|READONLY|CLUSTERDOWN)|WAIT cannot be used/;
+const demoted = /^(UNBLOCKED|MOVED|READONLY|CLUSTERDOWN)|WAIT(AOF)? cannot be used with replica/;
 
 /** Too few replicas have the data behind an answer, so a failover could lose it. This counts as a lost connection. */
 export class NotReplicatedError extends Error {}
@@ -55,6 +48,9 @@ export class NotReplicatedError extends Error {}
  * which Redis may have run. So a write's outcome is unknown, while a read fails as it would for that error.
  */
 export class BarrierError extends Error {}
+
+/** Whether a connection leads to the primary that Sentinels name. */
+export const hasSentinels = (redis: Redis): boolean => Boolean(redis.options.sentinels);
 
 const barriers = new WeakMap<Redis, Barrier>();
 
@@ -106,30 +102,35 @@ class Barrier {
     await new Promise(setImmediate);
     this.#next = undefined;
     const endsMs = performance.now() + patienceMs;
-    let recounted = 0;
     for (;;) {
-      const { required: counted, recount } = await this.count();
-      const wanted = Math.max(counted, recounted);
-      const reached = wanted === 0 ? 0 : await this.#countUpToDate(wanted);
-      recounted = (await recount?.()) ?? 0;
-      const required = Math.max(counted, recounted);
+      const { required } = await this.count();
+      const reached = required === 0 ? 0 : await this.#countUpToDate(required);
       if (this.#redis.stream !== stream)
         throw new NotReplicatedError('the connection was lost before the replicas had the answer');
       if (reached >= required) return;
-      if (performance.now() > endsMs)
-        throw new NotReplicatedError(`${reached} of ${required} replicas have the answer`);
+      if (performance.now() <= endsMs) continue;
+      // A primary that is cut off does not hear of its successor. The next connection asks the next Sentinel.
+      if (hasSentinels(this.#redis) && this.#redis.status === 'ready') this.#redis.disconnect(true);
+      throw new NotReplicatedError(`${reached} of ${required} replicas have the answer`);
     }
   }
 
   async #countUpToDate(wanted: number): Promise<number> {
     const [redis, key] = [this.#redis, this.#clusterKey];
-    const moved = key === undefined ? redis.publish(channel, '') : redis.eval(clusterScript, 1, key);
-    const sent = [moved, redis.wait(wanted, waitMs)] as const;
+    const moved = key === undefined ? redis.publish(barrierChannel, '') : redis.eval(clusterScript, 1, key);
+    const received = redis.wait(wanted, waitMs);
+    const synced = hasSentinels(redis) ? countSynced(redis, wanted) : received;
     try {
-      return (await Promise.all(sent))[1];
+      return (await Promise.all([moved, received, synced]))[2];
     } catch (error) {
       if (!(error instanceof Error && demoted.test(error.message))) throw error;
       throw new NotReplicatedError('Redis has become a replica', { cause: error });
     }
   }
+}
+
+/** Returns how many replicas have the data on disk; 0 while the primary itself does not. */
+async function countSynced(redis: Redis, wanted: number): Promise<number> {
+  const [own, replicas] = (await redis.call('WAITAOF', 1, wanted, waitMs)) as [number, number];
+  return own === 0 ? 0 : replicas;
 }

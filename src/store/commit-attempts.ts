@@ -6,6 +6,7 @@ import { refreshClock, type Store, untilReady } from './connection.ts';
 import {
   asFailure,
   isConnectionFault,
+  lackedReplica,
   outcomeUnknown,
   RefusedError,
   replyError,
@@ -138,7 +139,7 @@ async function sendOnce(
     if (error instanceof RefusedError) throw asFailure(error);
     // Redis has refused the wait for its replicas, and would refuse another attempt, too.
     if (error instanceof BarrierError && !isConnectionFault(error.cause)) throw error;
-    if (wasRedirected(error)) return 'unsent';
+    if (wasRedirected(error) || lackedReplica(error)) return 'unsent';
     if (isConnectionFault(error)) return isSent && !wasNeverSent(error) ? 'unknown' : 'unsent';
     throw asFailure(error);
   }

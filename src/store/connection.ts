@@ -14,7 +14,8 @@ import { GroupCommit } from './group-commit.ts';
 import { toService } from './managed-service.ts';
 import { keepRecent } from './recent-count.ts';
 import { RefusedDatabaseError, toSelectFailure } from './refused-database.ts';
-import { type SentinelAddress, Sentinels } from './sentinels.ts';
+import type { SentinelAddress } from './sentinels/clients.ts';
+import { countForBarrier } from './sentinels/count.ts';
 import type { Durability, Memory } from './server-state.ts';
 
 /** The connection of a process to Redis, and its state. */
@@ -52,7 +53,7 @@ export interface RedisAddress {
   readonly redisUrl: string;
   readonly redisSentinels?: readonly SentinelAddress[] | undefined;
   readonly redisSentinelName?: string;
-  /** Number of replicas that must have a write; if undefined, all that could be promoted. */
+  /** Number of replicas that must have a write; if undefined, the Sentinels or the cluster decide. */
   readonly redisReplicas?: number | undefined;
   readonly namePrefix?: string;
 }
@@ -77,7 +78,7 @@ const commonOptions = {
 
 /**
  * ioredis' own `failoverDetector` is not used: if it reports a failover while the connection is being opened, ioredis
- * never connects again (6.2.0). Instead, `Sentinels.countReplicas` disconnects from a former primary.
+ * never connects again (6.2.0). Instead, the barrier disconnects from a former primary.
  */
 const sentinelOptions = {
   retryStrategy: (attempt: number) => Math.min(retryDelayMs(attempt), 200),
@@ -136,15 +137,8 @@ function connect(
   // While the connection is down, each waiting write adds a listener, so turn off the warning about too many.
   redis.setMaxListeners(0);
   reportErrors(redis, redisUrl, logger);
-  if (given !== undefined) raiseBarrier(redis, given);
-  else if (sentinels !== undefined && replicas === undefined) {
-    const watched = new Sentinels(sentinels, name, isTls);
-    raiseBarrier(
-      redis,
-      keepRecent(redis, () => watched.countReplicas(redis)),
-    );
-    redis.once('end', () => watched.close());
-  }
+  const count = sentinels === undefined ? given : countForBarrier(redis);
+  if (count !== undefined) raiseBarrier(redis, count);
   return redis;
 }
 

@@ -1,6 +1,6 @@
 import { delay } from '../lib/delay.ts';
 import { toReason } from '../lib/error-reason.ts';
-import { readReplicas } from './barrier.ts';
+import { hasSentinels, readReplicas } from './barrier.ts';
 import type { Store } from './connection.ts';
 import { checkPersistence, recheckMs } from './persistence.ts';
 import type { Durability, Persistence, ReplicaState } from './server-state.ts';
@@ -117,14 +117,14 @@ export function listRisks(durability: Durability): Risk[] {
 
 const minBacklogBytes = 67_108_864;
 
-function listReplicaRisks({ known, backlogBytes, hasMinimum }: ReplicaState): Risk[] {
+function listReplicaRisks({ known, backlogBytes, hasMinimum, hasSentinels }: ReplicaState): Risk[] {
   const risks: Risk[] = [];
   if (known > 0 && backlogBytes < minBacklogBytes) {
     const danger =
       'After a failover, the Redis replicas need a full resync, because their backlog is small. On all servers:';
     risks.push(toRisk(danger, ['repl-backlog-size', '256mb']));
   }
-  if (hasMinimum) {
+  if (hasMinimum && !hasSentinels) {
     const danger =
       'min-replicas-to-write stops writes and indexing while a replica is missing, and is not needed: Planbase waits for the replicas itself.';
     risks.push(toRisk(danger, ['min-replicas-to-write', '0']));
@@ -132,22 +132,14 @@ function listReplicaRisks({ known, backlogBytes, hasMinimum }: ReplicaState): Ri
   return risks;
 }
 
-export const noPromotableReplica =
-  'No Redis replica can be promoted, so the Sentinels cannot replace a primary that fails. A server that has restarted can be promoted once it has caught up.';
-
-/** Returns warnings if replicas are down, out of sync, or cannot be promoted. No setting causes these, unlike a `Risk`. */
+/** Returns a warning if replicas of a cluster are down or out of sync. No setting causes that, unlike a `Risk`. */
 export function listMissingReplicas({ replicas }: Durability): string[] {
-  if (replicas === undefined) return [];
-  const { required, known, health } = replicas;
-  const inSync = health?.inSync ?? required;
-  const unpromotable = health?.promotable === 0 ? [noPromotableReplica] : [];
-  if (inSync === known) return unpromotable;
-  const missing =
-    inSync === 0
+  if (replicas === undefined || replicas.hasSentinels || replicas.required === replicas.known) return [];
+  return [
+    replicas.required === 0
       ? 'No Redis replica is in sync, so all writes stop if Redis fails. Start the replicas.'
-      : `Only ${inSync} of ${known} Redis replicas are in sync. Start the others, or replace their machines.`;
-  const copying = health === undefined ? '' : ' One that has restarted only needs time for its copy.';
-  return [missing + copying, ...unpromotable];
+      : `Only ${replicas.required} of ${replicas.known} Redis replicas are in sync. Start the others, or replace their machines.`,
+  ];
 }
 
 function listStorageRisks(durability: Durability): Risk[] {
@@ -172,5 +164,6 @@ async function readReplicaState({ redis }: Store): Promise<ReplicaState | undefi
     backlogBytes: Number(/^repl_backlog_size:(\d+)/m.exec(info)?.[1]),
     // `INFO` has this field only if `min-replicas-to-write` is set.
     hasMinimum: info.includes('min_slaves_good_slaves'),
+    hasSentinels: hasSentinels(redis),
   };
 }

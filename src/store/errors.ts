@@ -37,6 +37,7 @@ const codesByMessage = [
   ['The user executing the script', 'NOPERM'],
   ['ACL failure in script', 'NOPERM'],
   ['max number of clients reached', 'MAXCLIENTS'],
+  ['appendonly is disabled', 'DENIED'],
 ] as const;
 
 /**
@@ -115,6 +116,11 @@ export function wasNeverSent(error: unknown): boolean {
 /** Returns whether a node of a cluster has not run a command, because another one is the primary. */
 export function wasRedirected(error: unknown): boolean {
   return error instanceof Error && error.message.startsWith('MOVED ');
+}
+
+/** Returns whether a primary has not run a write, because no replica follows it yet. */
+export function lackedReplica(error: unknown): boolean {
+  return error instanceof Error && error.message.startsWith('NOREPLICAS ');
 }
 
 /** Awaits an answer of Redis. Throws errors as `asFailure` converts them. */

@@ -4,8 +4,10 @@
  */
 import type { Redis } from 'ioredis';
 import type { Names } from '../names.ts';
+import { hasSentinels } from './barrier.ts';
 import { isConnectionFault, neverSent, RefusedError } from './errors.ts';
 import { toService } from './managed-service.ts';
+import { describeTooOld } from './sentinels/server.ts';
 import type { Persistence } from './server-state.ts';
 import { findWriteRefusal, isFirstRewrite } from './write-refusal.ts';
 
@@ -81,7 +83,9 @@ export async function checkPersistence(target: Target): Promise<Persistence> {
     baseBytes: read('base_size'),
     currentBytes: read('current_size'),
   };
+  const groupFault = hasSentinels(redis) && (describeTooOld(server) ?? (await checkConfig(redis, fsync)));
   const settings: Persistence = {
+    ...(groupFault && { groupFault }),
     evictionPolicy: /^maxmemory_policy:(\S+)/m.exec(memory)?.[1] ?? 'unknown',
     service: toService(/^os:(.*)/m.exec(server)?.[1]),
     isAppendOnly,
@@ -103,9 +107,27 @@ async function readFsync(redis: Redis): Promise<Pick<Persistence, 'fsync' | 'pau
     const read = (name: string) => found[found.indexOf(name) + 1];
     return { fsync: read('appendfsync'), pausesFsync: read('no-appendfsync-on-rewrite') === 'yes' };
   } catch (error) {
-    // A Redis that is busy with a script, or still loading, has not refused the command for good.
-    if (isConnectionFault(error) || /^(BUSY|LOADING) /.test((error as Error).message)) throw error;
+    if (isTemporary(error)) throw error;
     return { fsync: undefined, pausesFsync: false };
+  }
+}
+
+/** A Redis that is busy with a script, or still loading, has not refused a command for good. */
+const isTemporary = (error: unknown) =>
+  isConnectionFault(error) || /^(BUSY|LOADING) /.test((error as Error).message);
+
+/** Returns the problem if this user may not read or change settings, without which it cannot lock a server. */
+async function checkConfig(redis: Redis, { fsync }: Pick<Persistence, 'fsync'>): Promise<string | undefined> {
+  const problem =
+    "With Sentinels, Planbase's Redis user needs CONFIG GET and CONFIG SET, or a failover could lose confirmed writes.";
+  if (fsync === undefined) return problem;
+  try {
+    // This sets the value that the setting already has. With any other, writes are refused anyway.
+    if (fsync === 'always') await redis.config('SET', 'appendfsync', fsync);
+    return undefined;
+  } catch (error) {
+    if (isTemporary(error)) throw error;
+    return problem;
   }
 }
 

@@ -24,6 +24,8 @@ export interface Persistence {
   readonly pausesFsync: boolean;
   /** Whether there is a `maxmemory`. */
   readonly hasMemoryLimit: boolean;
+  /** With Sentinels, why Planbase cannot keep this server from losing writes in a failover. */
+  readonly groupFault?: string;
   /** Whether this installation has begun to use its store. Read only if writes are refused. */
   readonly hasStore?: boolean;
   /** Whether Redis has that store, or anyone else's keys. Read only if writes are refused. */
@@ -43,4 +45,6 @@ export interface ReplicaState extends Replicas {
   readonly backlogBytes: number;
   /** Whether there is a `min-replicas-to-write`. */
   readonly hasMinimum: boolean;
+  /** Whether Sentinels choose the primary. The guard then reports on the replicas (`sentinels/guard.ts`). */
+  readonly hasSentinels: boolean;
 }

@@ -1,7 +1,7 @@
 import { storeFormat } from '../format.ts';
 import { toReason } from '../lib/error-reason.ts';
 import type { Store } from './connection.ts';
-import { mapRedisErrors } from './errors.ts';
+import { lackedReplica, mapRedisErrors } from './errors.ts';
 import { setNotes } from './indexing/notes.ts';
 import { readFormat } from './upgrade.ts';
 
@@ -22,6 +22,8 @@ export function watchSharedSettings(store: Store, role: string, settings: Shared
   };
   const share = () => {
     shareOnceWritable().catch((error: unknown) => {
+      // A new group takes no write until a replica follows.
+      if (error instanceof Error && lackedReplica(error.cause)) return void setTimeout(share, 1_000).unref();
       const reason = toReason(error);
       store.logger.warn({ reason }, 'settings of other roles not read');
     });

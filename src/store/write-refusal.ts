@@ -13,6 +13,9 @@ export type Setting = readonly [name: string, value: string] | readonly [name: '
 
 /** Returns why Planbase writes nothing to this Redis, with the remedy; undefined if it accepts writes. */
 export function findWriteRefusal(persistence: Persistence): Risk | undefined {
+  const { groupFault } = persistence;
+  if (groupFault !== undefined)
+    return { text: `${groupFault} Planbase therefore refuses writes.`, settings: [] };
   const faults = listFaults(persistence);
   if (faults.length === 0) return undefined;
   const settings = faults.flatMap((fault) => fault.settings);

@@ -1,6 +1,7 @@
 import { delimiter, join } from 'node:path';
 import { rabbitmqFolderVariable } from '../../local/engines/rabbitmq.ts';
-import { condaPackages } from './conda.ts';
+import { describeUnfitRedis } from '../../local/engines/redis.ts';
+import { condaPackages, hasMicromamba } from './conda.ts';
 import type { Tool } from './tool.ts';
 
 /** Each is a Redis or Valkey with RabbitMQ 4.2, in the versions of its file in `conda/`. */
@@ -23,3 +24,14 @@ export function newerEngines(name: EngineSet, path = ''): Tool {
     },
   };
 }
+
+/**
+ * A Redis for the tests with Sentinels, if the installed one is too old for those. Without micromamba there is none, and
+ * `test/support/group-redis.ts` decides what becomes of these tests.
+ */
+export const groupRedis: Tool = {
+  provide: async (surroundings) =>
+    hasMicromamba() && describeUnfitRedis(process.env['PATH']) !== undefined
+      ? condaPackages('group-redis', 'GROUP_REDIS_PREFIX').provide(surroundings)
+      : {},
+};

@@ -1,3 +1,4 @@
+import { Failure } from '../../lib/failure.ts';
 import { describeLostPlans, lossRemedy } from '../../lib/loss-warning.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { clockWarnings, measureClock } from '../../store/clock.ts';
@@ -8,6 +9,7 @@ import { type Pause, readPauses } from '../../store/indexing/pauses.ts';
 import { readConsumers, readPipeline } from '../../store/indexing/pipeline.ts';
 import { type Rebuild, toState } from '../../store/indexing/rebuild.ts';
 import { memoryWarnings } from '../../store/memory.ts';
+import { pausePage } from '../../store/sentinels/explain.ts';
 import type { Durability } from '../../store/server-state.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
 import { findWriteRefusal } from '../../store/write-refusal.ts';
@@ -15,7 +17,7 @@ import type { Context } from '../context.ts';
 
 /** `GET /v1/pipeline` */
 export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, context) => {
-  const { store, identity, waits, nodes } = context;
+  const { store, identity, guard, waits, nodes } = context;
   waits.look();
   // Ask Elasticsearch first: it can take two seconds, after which the other figures would be stale.
   const elasticsearch = await nodes.read();
@@ -25,7 +27,11 @@ export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, co
     mapRedisErrors(checkDurability(store)),
     mapRedisErrors(measureClock(store)),
     settingWarnings(store),
-  ]);
+  ]).catch((cause: unknown) => {
+    if (guard.pause === undefined) throw cause;
+    // Other routes name no server, but this one is for operators.
+    throw new Failure('unavailable', `${guard.pause.text} See ${pausePage}.`, { retryAfterS: 1, cause });
+  });
   const { nowMs, store: id, generation, search, history, stream, memory, relay, rebuild } = numbers;
   const { deadLetters, queues, queuesSeenMs, drift, historyLost } = numbers;
   const since = (revision: string | undefined) => toSince(nowMs, revision);
@@ -54,7 +60,7 @@ export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, co
         ...(memory.limitBytes > 0 && { limitBytes: memory.limitBytes }),
         warnings: memoryWarnings(memory),
       },
-      durability: toDurability(durability, numbers.lostPlans),
+      durability: toDurability(durability, guard.warnings, numbers.lostPlans),
       clock: {
         offsetSeconds: Math.round(clock.offsetMs) / 1_000,
         warnings: clockWarnings(clock).map(({ text }) => text),
@@ -83,7 +89,7 @@ export const getConsumers: Handlers<Context>['getConsumers'] = async (_request, 
   return { status: 200, headers: {}, body };
 };
 
-function toDurability(durability: Durability, lostPlans = 0) {
+function toDurability(durability: Durability, groupWarnings: readonly string[], lostPlans = 0) {
   const { evictionPolicy, isAppendOnly, fsync, replicas } = durability;
   const refused = findWriteRefusal(durability)?.text;
   const warnings = [
@@ -91,6 +97,7 @@ function toDurability(durability: Durability, lostPlans = 0) {
     ...(refused === undefined ? [] : [refused]),
     ...listWarnings(durability),
     ...listMissingReplicas(durability),
+    ...groupWarnings,
   ];
   return {
     evictionPolicy,

@@ -6,18 +6,14 @@ import {
   ignoredReplicas,
   listMissingReplicas,
   listRisks,
-  noPromotableReplica,
   unknownDurability,
 } from '../../store/durability.ts';
 import { memoryWarnings, readMemory } from '../../store/memory.ts';
-import type { Sentinels } from '../../store/sentinels.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
 import { findWriteRefusal } from '../../store/write-refusal.ts';
 import { type Finding, isAtLeast, type Note, toCaOption } from './finding.ts';
 
 const minVersion = [7, 0] as const;
-const promotionAdvice =
-  'The log of each server says what it waits for. If the primary is down, start it. If it is lost, see docs/operate/redis.md#if-no-replica-can-be-promoted';
 /** Fixes for warnings that `CONFIG SET` cannot resolve. */
 const otherFixes = new Map([
   [unknownDurability, 'aws elasticache describe-replication-groups    # EffectiveDurability must be sync'],
@@ -67,7 +63,12 @@ export async function checkRedis(store: Store, url: string, caFile?: string): Pr
     add(`Redis is ${version}, which does not support Redis Functions.`, 'Install Redis 7.0 or newer.');
   const machineBytes = Number(await readInfo(store, 'memory', 'total_system_memory'));
   const halfOfMemory = `${Math.floor(machineBytes / 2 / 1_048_576)}mb`;
-  for (const { text, settings } of [findWriteRefusal(durability) ?? [], listRisks(durability)].flat()) {
+  const refusal = findWriteRefusal(durability);
+  for (const { text, settings } of [refusal ?? [], listRisks(durability)].flat()) {
+    if (durability.groupFault !== undefined && text === refusal?.text) {
+      add(text, 'See docs/operate/redis.md#install-three-servers');
+      continue;
+    }
     const pairs = settings.map(([name, value = halfOfMemory]) => `${name} ${value}`);
     add(
       text,
@@ -76,8 +77,7 @@ export async function checkRedis(store: Store, url: string, caFile?: string): Pr
   }
   const note = describeReliance(durability);
   if (note !== undefined) findings.push({ part: 'redis', note });
-  for (const problem of listMissingReplicas(durability))
-    add(problem, problem === noPromotableReplica ? promotionAdvice : `${cli} INFO replication`);
+  for (const problem of listMissingReplicas(durability)) add(problem, `${cli} INFO replication`);
   const moreMemory =
     durability.service === undefined
       ? `${memoryAdvice}\n${setting('maxmemory SIZE')}`
@@ -97,12 +97,6 @@ export async function checkRedis(store: Store, url: string, caFile?: string): Pr
   return findings;
 }
 
-/** Asks the Sentinels whether they could replace the primary, for when that does not answer. */
-export async function checkSentinels(sentinels: Sentinels): Promise<Finding[]> {
-  const isImpossible = await sentinels.isFailoverImpossible();
-  return isImpossible ? [{ part: 'redis', problem: noPromotableReplica, fix: promotionAdvice }] : [];
-}
-
 async function readInfo({ redis }: Store, section: string, name: string): Promise<string> {
   const line = (await redis.info(section)).split('\r\n').find((each) => each.startsWith(`${name}:`));
   return line?.slice(name.length + 1) ?? '0';
@@ -117,7 +111,7 @@ async function listReplicas({ redis }: Store): Promise<Server[]> {
 }
 
 /** Returns the redis-cli command line for one server. It prompts for the password instead of containing it. */
-function toCli(
+export function toCli(
   { protocol, username, password }: URL,
   { hostname, port }: Server,
   caFile: string | undefined,

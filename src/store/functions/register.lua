@@ -9,6 +9,22 @@
 -- be able to go on, so the functions that would change it are rejected.
 
 local function register(name, flags)
+  -- With Sentinels, a call has a second key, in which it notes how far this server's data goes (sentinels/position.ts).
+  -- A call that takes no sequence number notes nothing, or a refused commit would make a former primary diverge. The
+  -- exceptions are what an operator does.
+  local function run_and_note_position(keys, args)
+    local before = redis.call('HGET', STATE, 'number')
+    local answer = api[name](keys, args)
+    local is_operators = name == 'upgrade' or name == 'restore' or name == 'redrive_dead_letter' or
+      name == 'drop_dead_letter'
+    if is_operators or redis.call('HGET', STATE, 'number') ~= before then
+      local info = redis.call('INFO', 'replication')
+      redis.call('SELECT', 0)
+      redis.call('HSET', keys[2], string.match(info, 'master_replid:(%x+).-master_repl_offset:(%d+)'))
+    end
+    return answer
+  end
+
   -- Returns whether this call may run on a store that does not have the format FORMAT.
   local function may_run(format, args)
     if name == 'format' or name == 'upgrade' or name == 'restore' then return true end
@@ -21,6 +37,7 @@ local function register(name, flags)
     use_keys(keys[1])
     local format = format_of_store()
     if format ~= FORMAT and not may_run(format, args) then return redis.error_reply('FORMAT ' .. format) end
+    if keys[2] then return run_and_note_position(keys, args) end
     return api[name](keys, args)
   end }
 end

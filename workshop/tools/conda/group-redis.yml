@@ -1,0 +1,4 @@
+channels:
+  - conda-forge
+dependencies:
+  - redis-server=8.8
