@@ -174,6 +174,10 @@ test('reads a value from a file, and rejects setting both', () => {
   expect(() => read(variables)).toThrow('REDIS_URL_FILE names a file that cannot be read: ENOENT');
 });
 
+test.each(['0', '1', '2'])('REDIS_REPLICAS=%s is refused with Sentinels', (replicas) => {
+  expect(() => read({ REDIS_SENTINELS: 'a', REDIS_REPLICAS: replicas })).toThrow('remove REDIS_REPLICAS');
+});
+
 test('Sentinels replace the address of Redis', () => {
   const { REDIS_URL: _, ...others } = engines;
   const sentinels = 'a, :s%3Acret@b:1, [::1]:2';

@@ -190,19 +190,18 @@ test("a Redis with data gets replicas, fails over without the host's DNS, and st
     );
   const servers = ['redis', 'redis2', 'redis3'];
   const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'];
+  // No Planbase process runs here to do this.
+  const allowCopies = () => ask('redis', 'config set repl-diskless-sync-delay 0');
   try {
     await compose(engine, 'up', '--detach', '--wait', 'redis');
     await ask('redis', 'set kept yes');
     await replicated('up', '--detach', '--wait', ...sentinels);
+    await allowCopies();
     for (const server of servers)
       await until(`${server} has the data`, 60_000, async () => (await ask(server, 'get kept')) === 'yes\n');
     for (const sentinel of sentinels)
       await until(`${sentinel} knows the others`, 60_000, async () =>
         (await ask(sentinel, '-p 26379 sentinel ckquorum planbase')).startsWith('OK 3'),
-      );
-    for (const server of servers)
-      await until(`${server} has rejoined`, 60_000, async () =>
-        (await replicated('logs', server)).includes('has rejoined'),
       );
     await replicated('stop', 'redis');
     await until('a replica is the primary', 90_000, async () =>

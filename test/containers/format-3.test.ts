@@ -1,6 +1,6 @@
 /*
- * An operator upgrades from 1.7.2 and goes back, with the manual's own commands. The images are built from each version's
- * sources, but the compose files are always today's, because the stand-ins for the engines' images depend on them.
+ * An operator upgrades from 1.7.2 and goes back, with the manual's own commands. The images and the Redis replicas
+ * are each version's own, but the other compose files are today's, because the stand-ins for the engines depend on them.
  */
 import { afterAll, expect, test } from 'bun:test';
 import { join } from 'node:path';
@@ -17,15 +17,17 @@ afterAll(() => engine?.stop());
 test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from the backup', async () => {
   engine = await startEngine(tar);
   const site = await prepareInstallation(engine, {
-    COMPOSE_FILE: `es-cluster.yml:compose.yml:dev-issuer.yml:${standIns}`,
+    COMPOSE_FILE: `es-cluster.yml:compose.yml:dev-issuer.yml:redis-replicas.yml:${standIns}`,
   });
+  const read = (heading: string, words: string) => readBlock('upgrade', heading, words).replace('sudo ', '');
   const follow = (heading: string, words: string, end = '') =>
-    site.shell(readBlock('upgrade', heading, words).replace('sudo ', '').trimEnd() + end);
-  const sources = imageSources.join(' ');
+    site.shell(read(heading, words).trimEnd() + end);
+  const versioned = [...imageSources, 'compose/redis', 'compose/redis-replicas.yml'];
+  const sources = versioned.join(' ');
   const checkOut = (version: string) =>
     site.shell(`cd ..; rm -rf ${sources}; cp -a /versions/${version}/. .`);
   await site.shell(`mkdir -p /versions/old /versions/new; cd ..; cp -a --parents ${sources} /versions/new`);
-  await unpack(lastOfFormat3, join(engine.root, 'versions/old'), imageSources);
+  await unpack(lastOfFormat3, join(engine.root, 'versions/old'), versioned);
 
   async function createPlan(): Promise<string> {
     const { status, body } = await site.write();
@@ -33,7 +35,7 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
     return JSON.parse(body).objectId;
   }
   async function expectStore(format: string, plans: readonly string[]): Promise<void> {
-    expect(await site.ask('redis', 'hget {planbase}:state format')).toBe(format);
+    expect(await site.ask(await site.findPrimary(), 'hget {planbase}:state format')).toBe(format);
     await until(`a list has exactly ${plans}`, 180_000, async () => {
       const { items = [] } = JSON.parse((await site.call('/v1/plans')).body);
       return `${items.map(({ objectId }) => objectId).sort()}` === `${plans}`;
@@ -42,6 +44,11 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
 
   await checkOut('old');
   await site.shell('docker compose up -d --build --wait');
+  await site.untilReplicated();
+  // This replica falls behind, and stays so until its container is replaced.
+  await site.ask('redis3', 'config set masterauth wrong');
+  await site.ask('redis3', 'client kill type master');
+  await Bun.sleep(20_000);
   const kept = await createPlan();
 
   await checkOut('new');
@@ -50,12 +57,20 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
   expect(report).toContain('The store has format 3.');
   await expectStore('3', [kept]);
   await follow('From 1.7.2 with Compose', 'Then stop');
-  await expectStore('4', [kept, await createPlan()]);
+  await site.untilReplicated();
+  const later = await createPlan();
+  await expectStore('4', [kept, later]);
+  await site.failOver();
+  expect(await site.listLost()).toEqual([]);
 
   await checkOut('old');
   await follow('Go back to 1.7.2', '**With Compose,**');
-  await follow('Go back to 1.7.2', 'Only if that succeeds');
+  await follow('Unlock Redis replicas for 1.7.2', 'With Compose');
+  const primary = await site.findPrimary();
+  await site.shell(read('Go back to 1.7.2', 'Only if that succeeds').replace('-T redis ', `-T ${primary} `));
   await expectStore('3', [kept]);
   // The history would otherwise have the later plan, which `recover` would report as lost.
   expect(await site.shell('docker compose run --rm cli recover')).toContain('No plans are lost.');
+  await site.failOver();
+  expect((await site.call(`/v1/plans/${kept}`)).status).toBe(200);
 });

@@ -72,7 +72,7 @@ function openInstallation(engine: Engine) {
     until('the primary has two replicas that can be promoted', 120_000, async () => {
       const info = await ask(await findPrimary(), 'info replication');
       const priorities = await Promise.all(servers.map((name) => ask(name, 'config get replica-priority')));
-      return info.match(/state=online/g)?.length === 2 && priorities.every((each) => each.endsWith('100'));
+      return info.match(/state=online/g)?.length === 2 && priorities.every((each) => each.endsWith('\n100'));
     });
 
   return {
@@ -82,6 +82,7 @@ function openInstallation(engine: Engine) {
     send,
     call,
     write,
+    findPrimary,
     untilReplicated,
     save: (name: string, text: string) => writeFileSync(toPath(name), text),
     visit: (path: string, address: string) => send(api + path, '--header', `x-forwarded-for: ${address}`),

@@ -30,11 +30,11 @@ async function findUnreachable(env) {
 }
 
 /** Starts a server that is in no cluster, and returns its port. */
-async function startServer(...options) {
+async function startServer() {
   const port = freePort();
   const file = join(makeFolder(), 'server.conf');
   await Bun.write(file, `bind 127.0.0.1\nappendonly yes\nappendfsync always\ndir ${join(file, '..')}\n`);
-  const server = Bun.spawn(['redis-server', file, ...options, ...toTlsOptions(port, tls)], {
+  const server = Bun.spawn(['redis-server', file, ...toTlsOptions(port, tls)], {
     stdout: 'ignore',
   });
   atEnd(async () => {
@@ -48,13 +48,9 @@ test('doctor reaches a cluster and RabbitMQ with a private CA', async () => {
   expect(await findUnreachable({})).toEqual([]);
 });
 
-test('doctor reaches a single Redis with a private CA, directly and through a Sentinel', async () => {
+test('doctor reaches a single Redis with a private CA', async () => {
   const port = await startServer();
-  const monitor = `--sentinel resolve-hostnames yes --sentinel announce-hostnames yes --sentinel monitor planbase localhost ${port} 1`;
-  const sentinel = await startServer('--sentinel', ...monitor.split(' '));
   expect(await findUnreachable({ REDIS_URL: `rediss://localhost:${port}` })).toEqual([]);
-  const watched = { REDIS_URL: 'rediss://localhost', REDIS_SENTINELS: `localhost:${sentinel}` };
-  expect(await findUnreachable({ ...watched, REDIS_REPLICAS: '0' })).toEqual([]);
 });
 
 test("doctor's redis-cli commands work with a private CA", async () => {

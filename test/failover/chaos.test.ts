@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { groupPath } from '../support/group-path.ts';
 
 const limitMs = 900_000;
 
@@ -6,7 +7,10 @@ test(
   'the chaos test loses no write on a Redis with replicas',
   async () => {
     const command = [process.execPath, 'workshop/main.ts', 'chaos', '--minutes', '2', '--replicas'];
-    const chaos = Bun.spawn(command, { stdio: ['ignore', 'inherit', 'inherit'] });
+    const chaos = Bun.spawn(command, {
+      env: { ...process.env, PATH: groupPath },
+      stdio: ['ignore', 'inherit', 'inherit'],
+    });
     expect(await chaos.exited).toBe(0);
   },
   limitMs,

@@ -1,7 +1,4 @@
 import { beforeEach, expect, test } from 'bun:test';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { createLogger } from '../../src/lib/log.ts';
 import { raiseBarrier } from '../../src/store/barrier.ts';
@@ -35,7 +32,7 @@ const untilHeld = () =>
     /cmd=wait/.test(String(await primary.store.redis.client('LIST'))),
   );
 /** Nobody listens there. */
-const silentPorts = [freePort(), freePort()];
+const silentPort = freePort();
 
 beforeEach(async () => {
   await until('the replica follows', 20_000, async () =>
@@ -57,7 +54,7 @@ const outcomeOf = (call: Promise<unknown>) => call.catch((error) => error);
 
 /** Makes the primary a replica until this call is rejected. */
 async function expectDemoted(call: () => Promise<unknown>, code: string): Promise<void> {
-  await primary.store.redis.replicaof('127.0.0.1', silentPorts[0] ?? 0);
+  await primary.store.redis.replicaof('127.0.0.1', silentPort);
   try {
     expect(await outcomeOf(call())).toMatchObject({ code });
   } finally {
@@ -185,36 +182,12 @@ test('a stored write has an unknown outcome if its connection ends before the ba
 });
 
 test('a write that was never sent is unavailable, even if the barrier fails first', async () => {
-  const own = openStore(`redis://127.0.0.1:${silentPorts[0]}`, logger);
+  const own = openStore(`redis://127.0.0.1:${silentPort}`, logger);
   raiseBarrier(own.redis, () => Promise.reject(new Error('no replicas could be counted')));
   const declared = writeDeclaration(own, { org: 'o', state: 'TX', year: 2027 }, { optionalPlans: [] });
   const outcome = await outcomeOf(declared);
   closeStore(own);
   expect(outcome).toMatchObject({ code: 'unavailable' });
-});
-
-test('without a majority of Sentinels, all replicas must have a write', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'planbase-sentinel-'));
-  const sentinelPort = freePort();
-  const file = join(folder, 'sentinel.conf');
-  await Bun.write(file, `port ${sentinelPort}\nsentinel monitor planbase 127.0.0.1 ${port} 2\n`);
-  const sentinel = Bun.spawn(['redis-server', file, '--sentinel'], { stdout: 'ignore' });
-  const redisSentinels = [sentinelPort, ...silentPorts].map((each) => ({ host: '127.0.0.1', port: each }));
-  const watched = openStore({ redisUrl: primary.url, redisSentinels, redisSentinelName: 'planbase' }, logger);
-  try {
-    await until('the write is confirmed', 20_000, async () => {
-      const outcome = await commit(watched, create('watched'), 500);
-      return outcome.outcome === 'committed';
-    });
-    freeze();
-    await expect(commit(watched, create('frozen'), 500)).rejects.toMatchObject({ code: 'outcome-unknown' });
-  } finally {
-    thaw();
-    closeStore(watched);
-    sentinel.kill();
-    await sentinel.exited;
-    await rm(folder, { recursive: true });
-  }
 });
 
 test('warns of a small backlog and of min-replicas-to-write', async () => {
@@ -224,15 +197,6 @@ test('warns of a small backlog and of min-replicas-to-write', async () => {
   expect(warnings).toContainEqual(expect.stringContaining('repl-backlog-size'));
   expect(warnings).toContainEqual(expect.stringContaining('Set min-replicas-to-write 0'));
   await primary.store.redis.config('SET', 'min-replicas-to-write', 0);
-});
-
-test('a write waits for a further replica that is found only after it has answered', async () => {
-  const own = openStore(primary.url, logger);
-  await untilReady(own.redis, 60_000);
-  raiseBarrier(own.redis, async () => ({ required: 1, known: 2, recount: async () => 2 }));
-  const outcome = await outcomeOf(commit(own, create('recounted'), 500));
-  closeStore(own);
-  expect(outcome).toMatchObject({ code: 'outcome-unknown' });
 });
 
 test("the writes that wait for a replica's copy do not count as used memory", async () => {

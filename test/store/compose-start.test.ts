@@ -1,9 +1,9 @@
 import { expect, test } from 'bun:test';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { groupSettings } from '../../src/store/sentinels/server.ts';
 import { atEnd } from '../support/at-end.ts';
 import { readSection } from '../support/manual.ts';
-import { freePort } from '../support/ports.ts';
 import { createRedisContainer } from '../support/redis-container.ts';
 import { until } from '../support/until.ts';
 
@@ -18,6 +18,9 @@ function createContainer(role: string, options = {}) {
   const start = (memory: string, password?: string) => container.start({ memory, password });
   return { ...container, readLimit, start };
 }
+
+/** Does what Planbase would do. */
+const allowCopies = (primary) => primary.set('repl-diskless-sync-delay', 0);
 
 /** Returns a server with a saved file that records no REDIS_MEMORY. */
 function createEarlierServer(limit: string) {
@@ -91,12 +94,12 @@ test("Redis accepts every size in the manual's table", async () => {
 });
 
 test('a new password replaces the old one in files that a server, its replica, and Sentinels have rewritten', async () => {
-  const sentinelPorts = [freePort(), freePort()];
-  const primary = createContainer('server', { sentinelPorts });
+  const primary = createContainer('server');
   const replica = createContainer('server', { primary });
-  const sentinels = sentinelPorts.map((port) => createContainer('sentinel', { primary, port }));
+  const sentinels = [1, 2].map(() => createContainer('sentinel', { primary }));
   const all = [primary, replica, ...sentinels];
   await Promise.all(all.map((each) => each.start('1gb')));
+  await allowCopies(primary);
   await until(
     'the primary takes a write',
     30_000,
@@ -112,6 +115,7 @@ test('a new password replaces the old one in files that a server, its replica, a
     expect(await each.ask('auth', 'first')).toStartWith('WRONGPASS');
     expect(readFileSync(each.file, 'utf8')).not.toMatch(/ "?first"?$/m);
   }
+  await allowCopies(primary);
   await until('the replica has the data', 30_000, async () => (await replica.ask('get', 'kept')) === 'yes');
   // Sentinels find each other through the primary, so this needs both of their passwords.
   await until('the Sentinels have a quorum', 30_000, async () =>
@@ -141,4 +145,31 @@ test.each([
   await sentinel.start('1gb');
   const report = await sentinel.ask('sentinel', 'master', 'planbase');
   expect(report[report.indexOf('down-after-milliseconds') + 1]).toBe(`${now}`);
+});
+
+test("a server starts locked, also if a failover has saved a permission, and with BusyBox's programs", async () => {
+  const redis = createContainer('server', { isAlpine: true });
+  await redis.start('1gb');
+  await allowCopies(redis);
+  await redis.ask(
+    'config',
+    'set',
+    'repl-diskless-sync',
+    'no',
+    'client-output-buffer-limit',
+    'replica 8gb 0 0',
+  );
+  await redis.ask('config', 'rewrite');
+  await redis.start('1gb');
+  for (const [name, value] of Object.entries(groupSettings)) expect(await redis.get(name)).toBe(value);
+  expect(await redis.get('client-output-buffer-limit')).toContain(`slave ${8 * gigabyte} 0 0`);
+});
+
+test('a server that had not caught up under 1.7.2 gets its priority back', async () => {
+  const redis = createEarlierServer('1gb\nreplica-priority 0');
+  writeFileSync(`${redis.file}.priority`, '7\n');
+  await redis.start('1gb');
+  expect(await redis.get('replica-priority')).toBe('7');
+  expect(await redis.get('client-output-buffer-limit')).toContain(`slave ${gigabyte} 0 0`);
+  expect(existsSync(`${redis.file}.priority`)).toBe(false);
 });

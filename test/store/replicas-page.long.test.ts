@@ -1,17 +1,20 @@
-import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { afterAll, expect, setDefaultTimeout } from 'bun:test';
+import { writeFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { $, type Subprocess } from 'bun';
 import { readConfig } from '../../src/config.ts';
 import { createLogger } from '../../src/lib/log.ts';
+import { checkGroup, surveyGroup } from '../../src/maintenance/doctor/check-group.ts';
 import { checkRedis } from '../../src/maintenance/doctor/check-redis.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore } from '../../src/store/connection.ts';
-import { checkDurability, listMissingReplicas, listWarnings } from '../../src/store/durability.ts';
+import { checkDurability, listWarnings } from '../../src/store/durability.ts';
+import { Guard } from '../../src/store/sentinels/guard.ts';
 import { runCommand } from '../support/command.ts';
-import { readBlock, readSection } from '../support/manual.ts';
+import { groupPath, groupTest as test } from '../support/group-path.ts';
+import { readSection } from '../support/manual.ts';
 import { freePort } from '../support/ports.ts';
 import { until } from '../support/until.ts';
 import { readRevision, request } from './own-store.ts';
@@ -39,11 +42,20 @@ const sentinels = machines.map((machine) => toFile(machine, 'sentinel.conf'));
 function start(file: string): void {
   const asServer = /^ExecStart=(.+)$/m
     .exec(unit)[1]
-    .replace('/usr/local/lib', resolve('compose/redis'))
     .replace('/usr/bin/redis-server /etc/redis/redis.conf', `redis-server ${file}`);
-  const command = sentinels.includes(file) ? ['redis-server', file, '--sentinel'] : asServer.split(' ');
+  const [, before] = /^ExecStartPre=\+(.+)$/m.exec(unit);
+  const command = sentinels.includes(file)
+    ? `exec redis-server ${file} --sentinel`
+    : `${before}; exec ${asServer}`;
   writeFileSync(`${file}.log`, '');
-  processes.set(file, Bun.spawn(command, { cwd: join(file, '..'), stdout: Bun.file(`${file}.log`) }));
+  processes.set(
+    file,
+    Bun.spawn(['sh', '-c', command], {
+      env: { PATH: groupPath },
+      cwd: join(file, '..'),
+      stdout: Bun.file(`${file}.log`),
+    }),
+  );
 }
 
 async function stop(file: string, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
@@ -72,7 +84,9 @@ const open = (password: string) =>
   );
 
 let store = open('PASSWORD');
+let guard = new Guard(store);
 afterAll(async () => {
+  await guard.stop();
   closeStore(store);
   await Promise.all([...processes.keys()].map((file) => stop(file, 'SIGKILL')));
   await rm(folder, { recursive: true });
@@ -91,15 +105,16 @@ async function createOnceConfirmed(plan: string): Promise<string> {
 
 const untilWhole = () =>
   until('both replicas are in sync', 60_000, async () => {
-    const durability = await checkDurability(store);
-    const haveRejoined = servers.every((file) =>
-      readFileSync(`${file}.log`, 'utf8').includes('has rejoined'),
-    );
-    return (
-      haveRejoined &&
-      durability.replicas?.health.promotable === 2 &&
-      listMissingReplicas(durability).length === 0
-    );
+    const password = store.redis.options.password;
+    const ask = (machine: string, ...words: string[]) =>
+      $`redis-cli -h ${machine} -p 26379 sentinel ${words} planbase`
+        .env({ ...process.env, REDISCLI_AUTH: password })
+        .text();
+    const isReady = async (machine: string) =>
+      (await ask(machine, 'ckquorum')).startsWith('OK 3') &&
+      (await ask(machine, 'replicas')).match(/^flags\nslave$|^master-link-status\nok$/gm)?.length === 4;
+    const areReady = (await Promise.all(machines.map(isReady))).every(Boolean);
+    return areReady && checkGroup(await surveyGroup(store), String).length === 0;
   });
 
 const findPrimary = () => toFile(store.redis.stream.remoteAddress, 'redis.conf');
@@ -162,8 +177,10 @@ test("the manual's steps change the password in files that Redis has rewritten",
   for (const file of [...sentinels, ...servers]) await stop(file);
   await $`sed -i -E ${change} ${sentinels} ${servers}`;
   for (const file of [...servers, ...sentinels]) start(file);
+  await guard.stop();
   closeStore(store);
   store = open('NEW');
+  guard = new Guard(store);
   await untilWhole();
   expect(await createOnceConfirmed('old-password')).toBe(revision);
   await failOver('new-password');
@@ -190,7 +207,7 @@ test("the manual's upgrade restarts every server, and loses nothing", async () =
   expect(findPrimary()).not.toBe(primary);
 });
 
-test("after a restart of all machines but the primary's, doctor and the manual lead to a new primary", async () => {
+test("after a restart of all machines but the primary's, the other two go on without it", async () => {
   const lost = store.redis.stream.remoteAddress;
   const others = machines.filter((machine) => machine !== lost);
   await stop(toFile(others[0], 'redis.conf'), 'SIGKILL');
@@ -198,20 +215,6 @@ test("after a restart of all machines but the primary's, doctor and the manual l
   await Promise.all([...processes.keys()].map((file) => stop(file, 'SIGKILL')));
   for (const machine of others)
     for (const name of ['redis.conf', 'sentinel.conf']) start(toFile(machine, name));
-
-  const follow = (words: string, machine: string) => {
-    const command = readBlock('redis', 'If no replica can be promoted', words);
-    const typed = command.replace('ADDRESS', machine).replace('--askpass', '');
-    return $`sh -c ${typed}`.env({ ...process.env, REDISCLI_AUTH: 'NEW' }).text();
-  };
-  const readHeads = async () =>
-    Promise.all(others.map(async (each) => Number(await follow('Run this', each))));
-  await until('both replicas have loaded their data', 60_000, async () => (await readHeads()).every(Boolean));
-  const { lines } = await runCommand(['doctor', '--json'], { ...otherEngines, ...toEnv('NEW') });
-  expect(JSON.parse(lines[1]).fix).toContain('redis.md#if-no-replica-can-be-promoted');
-
-  const heads = await readHeads();
-  await follow('Give that replica', others[heads.indexOf(Math.max(...heads))]);
   expect(await createOnceConfirmed('before-the-restart')).toBe(revision);
   for (const name of ['redis.conf', 'sentinel.conf']) start(toFile(lost, name));
   await untilWhole();

@@ -6,31 +6,30 @@ import { freePort } from './ports.ts';
 import { until } from './until.ts';
 
 export const host = '127.0.0.1';
-/** Replaces `sleep` in the scripts, so that they only note the time, and wait a twentieth of a second. */
-export const quickSleep = `#!/bin/sh\necho "$1" >> "$0.log"\nexec ${Bun.which('sleep')} 0.05`;
+/** Replaces `sleep` in the scripts, so that they wait a twentieth of a second. */
+const quickSleep = `#!/bin/sh\nexec ${Bun.which('sleep')} 0.05`;
 /** Begins a command that has a process group of its own, which an interrupted test would otherwise leave running. */
 export const endsWithTest = ['setpriv', '--pdeathsig', 'KILL', '--'];
 const busyBoxPrograms = ['sh', 'sed', 'grep', 'tr', 'tail', 'timeout', 'sync', 'printf'];
 
 /**
- * Prepares a Redis server or a Sentinel that the scripts of compose/redis/ start. A folder stands for the container and
+ * Prepares a Redis server or a Sentinel that compose/redis/start.sh starts. A folder stands for the container and
  * its volume, and a port for its name.
  *
  * @param options.isTimed whether the Sentinels replace a silent primary, and restarts take their real time
- * @param options.isAlpine whether the scripts get BusyBox's programs, as in an Alpine image
+ * @param options.path the PATH with its `redis-server`
+ * @param options.isAlpine whether the script gets BusyBox's programs, as in an Alpine image
  */
 export function createRedisContainer(role: string, options = {}) {
   const {
     primary,
     port = freePort(),
-    sentinelPorts = [freePort()],
+    path = process.env['PATH'],
     isTimed = false,
     isAlpine = false,
   } = options;
   const folder = mkdtempSync(join(tmpdir(), 'planbase-test-'));
-  const [file, errors, log, sleeps] = [`data/${role}.conf`, 'errors', 'log', 'sleep.log'].map((name) =>
-    join(folder, name),
-  );
+  const [file, errors, log] = [`data/${role}.conf`, 'errors', 'log'].map((name) => join(folder, name));
   mkdirSync(join(folder, 'data'));
   const install = (name: string, text: string) => writeFileSync(join(folder, name), text, { mode: 0o755 });
   install(
@@ -38,17 +37,12 @@ export function createRedisContainer(role: string, options = {}) {
     readFileSync('compose/redis/start.sh', 'utf8')
       .replaceAll('/data', `${folder}/data`)
       .replaceAll('/run/secrets', folder)
-      .replaceAll('/rejoin.sh', `${folder}/rejoin.sh`)
       .replaceAll('$primary 6379', `${host} $primary`)
-      .replace(/sentinel1:\S+/, sentinelPorts.map((each) => `${host}:${each}`).join(','))
       .replace("echo 'dir ", `echo 'port ${port}'; $&`)
       // Otherwise, a slow start must not cause a failover.
       .replace(/down-after-milliseconds planbase 1500/, isTimed ? '$&' : '$&000'),
   );
-  install('rejoin.sh', readFileSync('compose/redis/rejoin.sh', 'utf8'));
-  // A copy begins at once, and a server answers often while it loads slowly.
-  const quick = '--repl-diskless-sync-delay 0 --loading-process-events-interval-bytes 1024';
-  install('docker-entrypoint.sh', `#!/bin/sh\nexec "$@" --bind ${host} ${role === 'server' ? quick : ''}`);
+  install('docker-entrypoint.sh', `#!/bin/sh\nexec "$@" --bind ${host}`);
   install('hostname', `#!/bin/sh\necho ${host}`);
   install('chown', '#!/bin/sh');
   install('sleep', quickSleep);
@@ -91,7 +85,7 @@ export function createRedisContainer(role: string, options = {}) {
     await stop();
     password = newPassword;
     writeFileSync(join(folder, 'redis_password'), `${password}\n`);
-    for (const each of [errors, log, sleeps]) writeFileSync(each, '');
+    for (const each of [errors, log]) writeFileSync(each, '');
     if (isTimed && starts++ > 0) rmSync(join(folder, 'sleep'), { force: true });
     const words = [
       isAlpine ? join(folder, 'sh') : 'sh',
@@ -100,7 +94,7 @@ export function createRedisContainer(role: string, options = {}) {
       `${primary?.port ?? ''}`,
     ];
     child = Bun.spawn([...endsWithTest, ...words], {
-      env: { PATH: `${folder}:${process.env['PATH']}`, REDIS_MEMORY: memory },
+      env: { PATH: `${folder}:${path}`, REDIS_MEMORY: memory },
       stdio: ['ignore', Bun.file(log), Bun.file(errors)],
       detached: true,
     });
@@ -117,8 +111,6 @@ export function createRedisContainer(role: string, options = {}) {
     get: async (setting: string) => (await ask('config', 'get', setting))[1],
     set: (setting: string, value: string | number) => ask('config', 'set', setting, value),
     has: async (pattern: RegExp) => pattern.test(await ask('info')),
-    /** Returns the seconds for which the scripts have asked to wait since the last start. */
-    listSleeps: () => readFileSync(sleeps, 'utf8').split('\n'),
     readLog: () => readFileSync(log, 'utf8'),
     /** Starts it anew, and waits for Redis. Returns the script's errors, and its exit code if Redis does not run. */
     async start(settings = {}) {
@@ -126,6 +118,12 @@ export function createRedisContainer(role: string, options = {}) {
       const hasAnswered = async () => /^(PONG|WRONGPASS)/.test(await ask('ping'));
       await until('Redis answers', 30_000, async () => child.exitCode !== null || hasAnswered());
       return { said: readFileSync(errors, 'utf8'), exitCode: child.exitCode };
+    },
+    /** Stops it, and takes its data away. */
+    async loseDisk() {
+      await stop();
+      rmSync(join(folder, 'data'), { recursive: true, maxRetries: 5 });
+      mkdirSync(join(folder, 'data'));
     },
     async remove() {
       await stop();
