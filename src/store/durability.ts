@@ -66,7 +66,7 @@ export async function checkDurability(store: Store): Promise<Durability> {
  * be read, so proxies must keep routing to it. A new one has nothing to read, so its installation fails at once.
  */
 export function describeUnusable(persistence: Persistence): string | undefined {
-  return persistence.hasStore ? undefined : findWriteRefusal(persistence)?.text;
+  return persistence.hasStore && !persistence.isTooOld ? undefined : findWriteRefusal(persistence)?.text;
 }
 
 /**

@@ -83,9 +83,10 @@ export async function checkPersistence(target: Target): Promise<Persistence> {
     baseBytes: read('base_size'),
     currentBytes: read('current_size'),
   };
-  const groupFault = hasSentinels(redis) && (describeTooOld(server) ?? (await checkConfig(redis, fsync)));
+  const tooOld = describeTooOld(server);
+  const groupFault = hasSentinels(redis) && (tooOld ?? (await checkConfig(redis, fsync)));
   const settings: Persistence = {
-    ...(groupFault && { groupFault }),
+    ...(groupFault && { groupFault, isTooOld: tooOld !== undefined }),
     evictionPolicy: /^maxmemory_policy:(\S+)/m.exec(memory)?.[1] ?? 'unknown',
     service: toService(/^os:(.*)/m.exec(server)?.[1]),
     isAppendOnly,

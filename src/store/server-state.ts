@@ -26,6 +26,8 @@ export interface Persistence {
   readonly hasMemoryLimit: boolean;
   /** With Sentinels, why Planbase cannot keep this server from losing writes in a failover. */
   readonly groupFault?: string;
+  /** Whether that is its version, with which reads fail, too. */
+  readonly isTooOld?: boolean;
   /** Whether this installation has begun to use its store. Read only if writes are refused. */
   readonly hasStore?: boolean;
   /** Whether Redis has that store, or anyone else's keys. Read only if writes are refused. */

@@ -48,3 +48,27 @@ groupTest('a locked primary gives no copy by any path, until its delay is lifted
   for (const replica of replicas)
     await until('the copy has arrived', 60_000, async () => (await replica.ask('get', 'own')) === null);
 });
+
+groupTest('a replica that has restarted never resumes with a primary that lacks its writes', async () => {
+  const primary = createRedisContainer('server', { path: groupPath });
+  const [ahead, behind] = [1, 2].map(() => createRedisContainer('server', { path: groupPath, primary }));
+  for (const server of [primary, ahead, behind]) atEnd(server.remove);
+  await Promise.all([primary, ahead, behind].map((server) => server.start()));
+  await primary.set('repl-diskless-sync-delay', 0);
+  // The start of each file then has a replication ID and an offset, which its later writes do not update.
+  for (const replica of [ahead, behind])
+    await until('its file has the copy', 60_000, () =>
+      replica.has(/aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0.*link_status:up/s),
+    );
+  await behind.ask('replicaof', 'no', 'one');
+  await until('a write arrives', 60_000, async () => {
+    await primary.ask('set', 'later', 'kept');
+    return (await ahead.ask('get', 'later')) === 'kept';
+  });
+  await primary.stop();
+  await ahead.start();
+  await ahead.ask('replicaof', host, behind.port);
+  await until('it has asked', 60_000, () => behind.has(/^slave0:/m));
+  expect(await behind.ask('info', 'replication')).not.toContain('state=online');
+  expect(await ahead.ask('get', 'later')).toBe('kept');
+});

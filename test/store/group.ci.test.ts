@@ -148,14 +148,16 @@ test.skipIf(unfit === undefined)('with Sentinels, an older Redis is refused, and
   const sentinel = createRedisContainer('sentinel', { primary: server });
   for (const each of [server, sentinel]) atEnd(each.remove);
   await Promise.all([server.start(), sentinel.start()]);
+  await server.set('min-replicas-to-write', 0);
+  await server.ask('hset', '{planbase}:state', 'number', 1);
   const redisSentinels = [{ host, port: sentinel.port, password: 'first' }];
   const store = await open({
     redisUrl: 'redis://:first@redis',
     redisSentinels,
     redisSentinelName: 'planbase',
   });
-  await expect(checkReadiness(store)).rejects.toThrow(unfit);
   await expect(create(store, 'p')).rejects.toThrow(unfit);
+  await expect(checkReadiness(store)).rejects.toThrow(unfit);
   const findings = checkGroup(await surveyGroup(store), String);
   expect(findings.map(({ problem }) => problem)).toContain(`${host}:${server.port}: ${unfit}`);
 });

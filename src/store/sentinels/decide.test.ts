@@ -77,6 +77,14 @@ test('a primary that lacks writes is replaced, once the Sentinels would choose a
   expect(describeActions(toSurvey(after))).toEqual(['replace a']);
 });
 
+test('replicas that lost their link only with the primary are left to the Sentinels', () => {
+  const down = { upstream: { host: 'a', port: '1', isLinked: false, downS: 12 } };
+  const servers = [replica('b', { x: 5 }, down), replica('c', { x: 5 }, down)];
+  expect(decide({ primary: undefined, hasSentinel: true, primaryDownS: 10, servers, absent: [] })).toEqual(
+    [],
+  );
+});
+
 test("a server gets its own priority back once it is linked, and an operator's 0 stays", () => {
   const withPriority = (priority) => ({ ...linked, settings: { 'replica-priority': priority } });
   const replicas = [

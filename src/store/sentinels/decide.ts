@@ -19,7 +19,10 @@ export type Action =
  * off again, because no operator's own priority is that high.
  */
 const penalty = 1_000_000;
-/** The Sentinels pass over a replica whose link was down for ten times `down-after-milliseconds`, or 15 seconds. */
+/**
+ * The Sentinels pass over a replica whose link went down more than ten times `down-after-milliseconds`, or 15 seconds,
+ * before the primary did. Making it forget that costs a full copy, so it is done only then.
+ */
 const longDownS = 10;
 
 const readPriority = ({ settings }: Server) => Number(settings['replica-priority']);
@@ -62,7 +65,7 @@ export function listComplete(servers: readonly Server[]): Server[] {
 export const isPromotable = (server: Server): boolean => readPriority(server) !== 0;
 
 /** Helps the Sentinels to a primary that is complete. This only shortens pauses: any promotion is safe. */
-function decideElection({ primary, servers }: Survey): Action[] {
+function decideElection({ primary, servers, primaryDownS }: Survey): Action[] {
   const rank = (server: Server, isLacking: boolean): Action[] => {
     const priority = (readPriority(server) % penalty) + (isLacking ? penalty : 0);
     return isPromotable(server) && priority !== readPriority(server)
@@ -78,7 +81,7 @@ function decideElection({ primary, servers }: Survey): Action[] {
   const preparations = [
     ...servers.flatMap((server) => rank(server, !complete.includes(server))),
     ...successors
-      .filter(({ upstream }) => (upstream?.downS ?? 0) >= longDownS)
+      .filter(({ upstream }) => (upstream?.downS ?? 0) >= primaryDownS + longDownS)
       .map((server): Action => ({ kind: 'refresh', server })),
   ];
   // The Sentinels replace a primary that is down by themselves.

@@ -38,6 +38,7 @@ export function toSurvey([first, ...others]: readonly [Server, ...Server[]], abs
   return {
     primary,
     hasSentinel: true,
+    primaryDownS: 0,
     servers: [primary, ...others],
     absent: absent.map((address) => ({ address, reason: 'no answer' })),
   };

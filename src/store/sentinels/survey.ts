@@ -10,6 +10,8 @@ export interface Survey {
   readonly primary: Server | undefined;
   /** Whether any Sentinel has answered. If not, `primary` is the server that has a replica. */
   readonly hasSentinel: boolean;
+  /** For how long all Sentinels have seen their primary down; 0 if one sees it up. */
+  readonly primaryDownS: number;
   /** The servers that have answered, each once. */
   readonly servers: readonly Server[];
   /** The other servers, each with the error that asking it has caused. */
@@ -49,6 +51,7 @@ export async function survey(store: Store, clients: Clients, earlier?: Survey): 
   return {
     primary: servers.find(isPrimary),
     hasSentinel,
+    primaryDownS: Math.min(...views.map(([primary]) => Number(primary?.['s-down-time'] ?? 0) / 1_000)),
     servers,
     absent: answers.filter((answer) => 'reason' in answer),
   };
