@@ -4,6 +4,7 @@ import { readComposeParts } from '../../local/compose/status.ts';
 import { tryConnect } from '../../local/control.ts';
 import { chooseAddresses, endpointVariables, toEndpoints } from '../../local/endpoints.ts';
 import { choosesCompose } from '../../local/engines/engine-kind.ts';
+import { redisParts } from '../../local/engines/redis.ts';
 import { chooseInstance, type Environment, type Instance, openToEngines } from '../../local/instance.ts';
 import type { Command, Commands } from '../../src/commands/command.ts';
 import { userPath } from '../user-path.ts';
@@ -45,7 +46,7 @@ async function withStore(
   env: Environment,
   run: (variables: Environment) => Promise<number>,
 ): Promise<number> {
-  const parts = ['redis', ...instance.nodes];
+  const parts = [...redisParts(instance).map(({ name }) => name), ...instance.nodes];
   const endpoints = toEndpoints(instance, env);
   if (await choosesCompose(instance, endpoints.external, undefined)) {
     await startCompose({ instance, env, services: parts, print: console.error });

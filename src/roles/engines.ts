@@ -5,9 +5,9 @@ import { describeEarlier, isEarlierFormat } from '../format.ts';
 import { Failure } from '../lib/failure.ts';
 import { createLogger } from '../lib/log.ts';
 import { Names } from '../names.ts';
-import { NotReplicatedError, untilReplicated } from '../store/barrier.ts';
+import { hasSentinels, NotReplicatedError, untilReplicated } from '../store/barrier.ts';
 import { closeStore, openStore, type RedisAddress, type Store, untilReady } from '../store/connection.ts';
-import { asFailure } from '../store/errors.ts';
+import { asFailure, lackedReplica } from '../store/errors.ts';
 import { RefusedDatabaseError } from '../store/refused-database.ts';
 import { pausePage } from '../store/sentinels/explain.ts';
 import { Guard } from '../store/sentinels/guard.ts';
@@ -21,6 +21,9 @@ const firstCopyMs = 30_000;
  * `index.gc_deletes`, the time for which the index remembers deletes.
  */
 const searchTimeoutMs = 30_000;
+
+const noReplica =
+  'No Redis replica follows the primary. A replica that has restarted gets its copy only while Planbase runs. For the cause, run `planbase doctor`.';
 
 interface Needs {
   /** Whether the work is also right for a store of an earlier format. No command converts one. */
@@ -46,6 +49,12 @@ export async function withStore<T>(
     if (guard !== undefined) await untilFollowed(store, guard);
     if (!acceptsEarlierFormat) await refuseEarlierFormat(store);
     return await work(store);
+  } catch (error) {
+    const isPaused =
+      error instanceof Failure && (error.cause instanceof NotReplicatedError || lackedReplica(error.cause));
+    throw isPaused && hasSentinels(store.redis)
+      ? new Failure('unavailable', noReplica, { cause: error })
+      : error;
   } finally {
     await guard?.stop();
     closeStore(store);

@@ -8,16 +8,18 @@
 -- Only `upgrade` converts a store of an earlier format (upgrade.lua). Until then, the version that wrote the store must
 -- be able to go on, so the functions that would change it are rejected.
 
+-- What an operator's command changes without taking a sequence number. `erase` calls note_gap.
+local OPERATORS_CALLS = { upgrade = true, restore = true, redrive_dead_letter = true, drop_dead_letter = true,
+  note_gap = true }
+
 local function register(name, flags)
   -- With Sentinels, a call has a second key, in which it notes how far this server's data goes (sentinels/position.ts).
-  -- A call that takes no sequence number notes nothing, or a refused commit would make a former primary diverge. The
-  -- exceptions are what an operator does.
+  -- Only a call that takes a sequence number, or an operator's, does so. Otherwise, a refused commit would make a former
+  -- primary diverge.
   local function run_and_note_position(keys, args)
     local before = redis.call('HGET', STATE, 'number')
     local answer = api[name](keys, args)
-    local is_operators = name == 'upgrade' or name == 'restore' or name == 'redrive_dead_letter' or
-      name == 'drop_dead_letter'
-    if is_operators or redis.call('HGET', STATE, 'number') ~= before then
+    if OPERATORS_CALLS[name] or redis.call('HGET', STATE, 'number') ~= before then
       local info = redis.call('INFO', 'replication')
       redis.call('SELECT', 0)
       redis.call('HSET', keys[2], string.match(info, 'master_replid:(%x+).-master_repl_offset:(%d+)'))

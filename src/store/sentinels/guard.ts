@@ -64,13 +64,22 @@ export class Guard {
   async #run(signal: AbortSignal): Promise<void> {
     let last: Survey | undefined;
     while (!signal.aborted) {
-      last = await survey(this.#store, this.#clients, last);
-      const actions = decide(last);
-      if (!actions.some(({ kind }) => kind === 'replace')) this.#refusals = 0;
-      const errors = await Promise.all(actions.map((action) => this.#attempt(action)));
-      this.#report(last, errors.flat());
+      try {
+        last = await survey(this.#store, this.#clients, last);
+        await this.#act(last);
+      } catch (error) {
+        // The group must not lose its guard to an answer that nobody foresaw.
+        this.#store.logger.error({ err: error }, 'redis server cannot be guarded');
+      }
       await delay(roundMs, signal);
     }
+  }
+
+  async #act(survey: Survey): Promise<void> {
+    const actions = decide(survey);
+    if (!actions.some(({ kind }) => kind === 'replace')) this.#refusals = 0;
+    const errors = await Promise.all(actions.map((action) => this.#attempt(action)));
+    this.#report(survey, errors.flat());
   }
 
   #report(survey: Survey, errors: readonly string[]): void {
