@@ -1,4 +1,3 @@
-import type { Guard } from '../store/sentinels/guard.ts';
 import { shortSeconds } from './buckets.ts';
 import type { Metrics } from './metrics.ts';
 
@@ -43,10 +42,10 @@ export function measureRedis(metrics: Metrics, connected: () => boolean) {
 }
 
 /** Measures which Redis servers keep writes paused. */
-export function measureGroup(metrics: Metrics, guard: Pick<Guard, 'pause'>): void {
+export function measureGroup(metrics: Metrics, listAwaited: () => readonly string[] | undefined): void {
   metrics.gauge(
     'planbase_redis_awaited',
     'With Sentinels, 1 for each Redis server that the group waits for while it confirms no writes.',
-    () => (guard.pause?.awaited ?? []).map((server) => [{ server }, 1] as const),
+    () => (listAwaited() ?? []).map((server) => [{ server }, 1] as const),
   );
 }

@@ -78,7 +78,7 @@ export async function runConsumerRole(
   const names = new Names(config.namePrefix);
   const store = openStore(config, logger, names);
   const guard = new Guard(store);
-  measureGroup(metrics, guard);
+  measureGroup(metrics, () => guard.pause?.awaited);
   watchDurability(store);
   watchSharedSettings(store, name, sharedSettings(config));
   store.unreadable.meter = measureRedis(metrics, () => isConnected(store));

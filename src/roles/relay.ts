@@ -56,7 +56,7 @@ export async function runRelay(
   const state = () => toState(isReady && gate.refusal === undefined, signal);
   const stopHealth = serveHealth(config.apiHost, config.healthPort, state, metrics, findReason);
   const guard = new Guard(store);
-  measureGroup(metrics, guard);
+  measureGroup(metrics, () => guard.pause?.awaited);
   watchDurability(store);
   watchSharedSettings(store, 'relay', sharedSettings(config));
   const blocking = openBlocking(config, logger);

@@ -1,4 +1,5 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { $ } from 'bun';
 import { createLogger } from '../../src/lib/log.ts';
@@ -128,6 +129,19 @@ test.concurrent('a failover is requested while the servers have lost the lock', 
   expect(await scene.sentinels[0].ask('sentinel', 'failover', 'planbase')).toBe('OK');
   await scene.untilReplaced(scene.servers[0]);
   await expectRecovery(scene);
+});
+
+test.concurrent("the primary's machine fails while the other two Sentinels name different primaries", async () => {
+  await using scene = await startScene();
+  const [[primary, second], [, dissenting, last]] = [scene.servers, scene.sentinels];
+  await dissenting.stop();
+  const swap = (port: string) => `${Number(port) === primary.port ? second.port : primary.port}`;
+  const ports = new RegExp(`\\b(${primary.port}|${second.port})\\b`, 'g');
+  writeFileSync(dissenting.file, readFileSync(dissenting.file, 'utf8').replace(ports, swap));
+  await dissenting.start();
+  await Promise.all([primary.stop(), last.stop()]);
+  await scene.untilWritesGoOn();
+  await expectRecovery(scene, [primary, last]);
 });
 
 test.concurrent('a primary that is frozen while it allows a copy is locked when it wakes', async () => {

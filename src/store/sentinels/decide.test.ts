@@ -5,7 +5,7 @@ import { linked, replica, toSurvey } from './survey.fixture.ts';
 
 const describeActions = (survey) =>
   decide(survey).map(({ kind, server, proof, priority }) =>
-    [kind, server.address, proof ?? priority ?? []].flat().join(' '),
+    [kind, server?.address ?? [], proof ?? priority ?? []].flat().join(' '),
   );
 const withPositions = (...positions) => toSurvey(positions.map((each, at) => replica('abc'[at], each)));
 const mayCopy = (survey) => decide(survey).some(({ kind }) => kind === 'allow');
@@ -44,6 +44,11 @@ test('a replica that follows is proof enough, but a busy primary is not opened',
   expect(describeActions(toSurvey([replica('a', { x: 5 }, { isBusy: true }), ...replicas]))).toEqual([]);
 });
 
+test('a tool that asks a complete primary for a copy gets it', () => {
+  const servers = [replica('a', { x: 5 }, { isAskedForCopy: true }), replica('b', { x: 5 }, linked)];
+  expect(describeActions(toSurvey(servers))).toEqual(['allow a replica']);
+});
+
 test('a server that does not wait for this primary proves nothing', () => {
   const otherPrimary = replica('b', { x: 5 }, { upstream: undefined });
   expect(mayCopy(toSurvey([replica('a', { x: 5 }), otherPrimary, replica('c', { x: 6 })]))).toBe(false);
@@ -74,15 +79,15 @@ test('a primary that lacks writes is replaced, once the Sentinels would choose a
   expect(describeActions(toSurvey(before))).toEqual(['rank a 1000100', 'rank c 1000100', 'refresh b']);
   const last = { settings: { 'replica-priority': '1000100' } };
   const after = [replica('a', { x: 1 }, last), replica('b', { x: 5 }), replica('c', {}, last)];
-  expect(describeActions(toSurvey(after))).toEqual(['replace a']);
+  expect(describeActions(toSurvey(after))).toEqual(['replace']);
 });
 
-test('replicas that lost their link only with the primary are left to the Sentinels', () => {
+test('replicas that lost their link only with the primary are left to the Sentinels, unless those are split', () => {
   const down = { upstream: { host: 'a', port: '1', isLinked: false, downS: 12 } };
   const servers = [replica('b', { x: 5 }, down), replica('c', { x: 5 }, down)];
-  expect(decide({ primary: undefined, hasSentinel: true, primaryDownS: 10, servers, absent: [] })).toEqual(
-    [],
-  );
+  const survey = { primary: undefined, hasSentinel: true, primaryDownS: 10, servers, absent: [] };
+  expect(describeActions(survey)).toEqual([]);
+  expect(describeActions({ ...survey, isSplit: true })).toEqual(['replace']);
 });
 
 test("a server gets its own priority back once it is linked, and an operator's 0 stays", () => {

@@ -12,7 +12,7 @@ export type Action =
   /** Make a replica forget how long its link has been down. */
   | { readonly kind: 'refresh'; readonly server: Server }
   /** Ask the Sentinels to replace the primary. */
-  | { readonly kind: 'replace'; readonly server: Server };
+  | { readonly kind: 'replace' };
 
 /**
  * Added to the priority of a server that lacks writes, so that the Sentinels prefer another. Any process can take it
@@ -44,10 +44,10 @@ export function decide(survey: Survey): Action[] {
   return [...forCopies, ...decideElection(survey)];
 }
 
-/** Returns why a primary may give a copy now; undefined if it may not, or if no replica waits for one. */
+/** Returns why a primary may give a copy now; undefined if it may not, or if nothing waits for one. */
 function findProof(primary: Server, servers: readonly Server[]): 'replica' | 'position' | undefined {
   const waiting = primary.replicas.filter(({ isWaiting }) => isWaiting).map(({ address }) => address);
-  if (primary.upstream !== undefined || primary.isBusy || waiting.length === 0) return undefined;
+  if (primary.upstream !== undefined || primary.isBusy || !primary.isAskedForCopy) return undefined;
   if (isLinked(primary)) return 'replica';
   // Any other server could be confirming writes right now.
   const witnesses = servers.filter(
@@ -65,7 +65,7 @@ export function listComplete(servers: readonly Server[]): Server[] {
 export const isPromotable = (server: Server): boolean => readPriority(server) !== 0;
 
 /** Helps the Sentinels to a primary that is complete. This only shortens pauses: any promotion is safe. */
-function decideElection({ primary, servers, primaryDownS }: Survey): Action[] {
+function decideElection({ primary, servers, primaryDownS, isSplit }: Survey): Action[] {
   const rank = (server: Server, isLacking: boolean): Action[] => {
     const priority = (readPriority(server) % penalty) + (isLacking ? penalty : 0);
     return isPromotable(server) && priority !== readPriority(server)
@@ -84,7 +84,8 @@ function decideElection({ primary, servers, primaryDownS }: Survey): Action[] {
       .filter(({ upstream }) => (upstream?.downS ?? 0) >= primaryDownS + longDownS)
       .map((server): Action => ({ kind: 'refresh', server })),
   ];
-  // The Sentinels replace a primary that is down by themselves.
-  if (preparations.length > 0 || primary === undefined || complete.includes(primary)) return preparations;
-  return [{ kind: 'replace', server: primary }];
+  if (preparations.length > 0) return preparations;
+  // The Sentinels replace a primary that is down by themselves, unless they are split, and so have no quorum.
+  const isNeeded = primary === undefined ? isSplit : !complete.includes(primary);
+  return isNeeded ? [{ kind: 'replace' }] : [];
 }

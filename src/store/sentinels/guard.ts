@@ -96,6 +96,7 @@ export class Guard {
 
   /** Returns the error if Redis refuses the action. A lost connection shows in the next survey. */
   async #attempt(action: Action): Promise<string[]> {
+    if (action.kind === 'replace') return this.#requestFailover().then(() => []);
     try {
       await this.#perform(action);
       return [];
@@ -108,9 +109,8 @@ export class Guard {
     }
   }
 
-  async #perform(action: Action): Promise<unknown> {
+  async #perform(action: Exclude<Action, { kind: 'replace' }>): Promise<unknown> {
     const { server } = action;
-    if (action.kind === 'replace') return this.#requestFailover();
     const redis = await this.#clients.reach(server.address);
     if (action.kind === 'lock') return lock(redis);
     // A Sentinel that changes a server's role also closes its connections.
@@ -135,7 +135,7 @@ export class Guard {
       if (answer.startsWith('INPROG')) return;
       if (answer.startsWith('NOGOODSLAVE') && ++this.#refusals < maxRefusals) return;
       if (answer !== 'OK') continue;
-      this.#store.logger.warn('the redis primary lacks writes, and is being replaced');
+      this.#store.logger.warn('redis failover requested');
       return delay(failoverMs, this.#stopping.signal);
     }
   }

@@ -33,6 +33,8 @@ export interface Server extends Contents {
   /** The primary that a replica is pointed at; undefined for a primary. */
   readonly upstream: Upstream | undefined;
   readonly replicas: readonly ListedReplica[];
+  /** Whether a replica waits for a copy, or a tool such as `redis-cli --rdb` does. */
+  readonly isAskedForCopy: boolean;
   /** Whether it is writing a copy or rewriting its file, during which it begins no other copy. */
   readonly isBusy: boolean;
   readonly settings: Readonly<Record<string, string>>;
@@ -66,6 +68,7 @@ export function parseInfo(info: string) {
     id: read('run_id'),
     upstream: read('role') === 'master' ? undefined : upstream,
     replicas: listReplicas(info),
+    isAskedForCopy: info.includes('state=wait_bgsave'),
     isBusy: /^(rdb_bgsave|aof_rewrite)_in_progress:1/m.test(info),
     hasKeys: /^db\d+:keys=/m.test(info),
     tooOld: describeTooOld(info),

@@ -12,6 +12,7 @@ export function replica(address: string, position: Server['position'], more: Par
     hasKeys: offsets.length > 0,
     upstream: { host: 'a', port: '1', isLinked: false, downS: 1 },
     replicas: [],
+    isAskedForCopy: false,
     isBusy: false,
     tooOld: undefined,
     stream: undefined,
@@ -34,11 +35,13 @@ export function toSurvey([first, ...others]: readonly [Server, ...Server[]], abs
   const replicas = others.flatMap(({ address, upstream }) =>
     upstream ? [{ address, isWaiting: !upstream.isLinked, isFollowing: upstream.isLinked }] : [],
   );
-  const primary = { ...first, upstream: undefined, replicas };
+  const isAskedForCopy = first.isAskedForCopy || replicas.some(({ isWaiting }) => isWaiting);
+  const primary = { ...first, upstream: undefined, replicas, isAskedForCopy };
   return {
     primary,
     hasSentinel: true,
     primaryDownS: 0,
+    isSplit: false,
     servers: [primary, ...others],
     absent: absent.map((address) => ({ address, reason: 'no answer' })),
   };

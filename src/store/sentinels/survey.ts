@@ -12,6 +12,8 @@ export interface Survey {
   readonly hasSentinel: boolean;
   /** For how long all Sentinels have seen their primary down; 0 if one sees it up. */
   readonly primaryDownS: number;
+  /** Whether two Sentinels name different primaries for the same epoch. They do so until the next failover. */
+  readonly isSplit: boolean;
   /** The servers that have answered, each once. */
   readonly servers: readonly Server[];
   /** The other servers, each with the error that asking it has caused. */
@@ -51,10 +53,18 @@ export async function survey(store: Store, clients: Clients, earlier?: Survey): 
   return {
     primary: servers.find(isPrimary),
     hasSentinel,
+    isSplit: isSplit(views.map(([primary = {}]) => primary)),
     primaryDownS: Math.min(...views.map(([primary]) => Number(primary?.['s-down-time'] ?? 0) / 1_000)),
     servers,
     absent: answers.filter((answer) => 'reason' in answer),
   };
+}
+
+/** That can happen if a failover begins before the previous one has ended. The leader of one that runs is left out. */
+function isSplit(primaries: readonly Report[]): boolean {
+  const settled = primaries.filter(({ flags }) => !flags?.includes('failover_in_progress'));
+  const byEpoch = Map.groupBy(settled, (report) => report['config-epoch']);
+  return byEpoch.values().some((reports) => new Set(reports.map(toAddress)).size > 1);
 }
 
 async function readServer({ redis, names }: Store, clients: Clients, address: string): Promise<Server> {

@@ -1,9 +1,7 @@
 /**
  * The model of three Redis servers. At any moment, any server may be promoted, be pointed at any other, lose its link,
  * or restart. That includes all that Sentinels, freezes, and partitions can do. One server may also lose its disk.
- * Whether a primary is complete is decided by the same function as in the service.
  */
-import { type Contents, includes, isComplete } from '../../../src/store/sentinels/position.ts';
 
 /** Each rule, in the words of PROTOCOL.md. Without any one of them, a confirmed write is lost. */
 export const rules = {
@@ -60,9 +58,18 @@ export const initialState: State = {
 const startsWith = (log: Log, start: Log) => start.every(([number], at) => log[at]?.[0] === number);
 const lacks = (log: Log, number: number) => !log.some(([each]) => each === number);
 
-function toContents({ memory }: Server): Contents {
-  const position = Object.fromEntries(memory.map(([number, id]) => [id, number]));
-  return { position, number: memory.at(-1)?.[0] ?? 0, hasKeys: memory.length > 0 };
+/** Returns the number of the last write under each replication ID, which stands for its offset. */
+export const toPosition = (log: Log) => new Map(log.map(([number, id]) => [id, number]));
+
+const includes = (log: Log, other: Log) =>
+  toPosition(other)
+    .entries()
+    .every(([id, offset]) => (toPosition(log).get(id) ?? 0) >= offset);
+
+/** Whether a primary with these writes may give a copy, given those of the replicas that wait for it. */
+export function isComplete(log: Log, others: readonly Log[]): boolean {
+  const included = others.filter((other) => includes(log, other));
+  return included.length > 1 || included.some((other) => other.length > 0);
 }
 
 function change(state: State, at: number, changes: Partial<Server>): State {
@@ -103,9 +110,11 @@ function* listOwnSteps(state: State, server: Server, at: number, model: Model): 
 function isProven({ servers }: State, primary: Server, at: number, { without }: Model): boolean {
   const replicas = servers.filter(({ follows }) => follows === at);
   if (replicas.some(({ isLinked }) => isLinked)) return true;
-  const [own, others] = [toContents(primary), replicas.map(toContents)];
+  const [own, others] = [primary.memory, replicas.map(({ memory }) => memory)];
   if (without === 'distrustEmpty') return others.some((other) => includes(own, other));
-  if (without === 'position' && others.some(({ number }) => number > 0 && own.number >= number)) return true;
+  const lastOf = (log: Log) => log.at(-1)?.[0] ?? 0;
+  if (without === 'position' && others.some((other) => other.length > 0 && lastOf(own) >= lastOf(other)))
+    return true;
   return isComplete(own, others);
 }
 
