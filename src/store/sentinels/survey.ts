@@ -6,9 +6,9 @@ import { positionKey } from './position.ts';
 import { groupSettings, isLinked, parseInfo, type Server } from './server.ts';
 
 export interface Survey {
-  /** The server that most Sentinels name as the primary; undefined if there is none, or it does not answer. */
+  /** The server that most Sentinels name as the primary, or else one that a replica follows; undefined if neither answers. */
   readonly primary: Server | undefined;
-  /** Whether any Sentinel has answered. If not, `primary` is the server that has a replica. */
+  /** Whether any Sentinel has answered. */
   readonly hasSentinel: boolean;
   /** For how long all Sentinels have seen their primary down; 0 if one sees it up. */
   readonly primaryDownS: number;
@@ -47,12 +47,11 @@ export async function survey(store: Store, clients: Clients, earlier?: Survey): 
   ).flat();
   const named = views.map(([primary = {}]) => answered.find(({ address }) => address === toAddress(primary)));
   const countVotes = ({ id }: Server) => named.filter((server) => server?.id === id).length;
-  const hasSentinel = views.length > 0;
-  const isPrimary = (server: Server) =>
-    hasSentinel ? countVotes(server) * 2 > views.length : server.upstream === undefined && isLinked(server);
   return {
-    primary: servers.find(isPrimary),
-    hasSentinel,
+    primary:
+      servers.find((server) => countVotes(server) * 2 > views.length) ??
+      servers.find((server) => server.upstream === undefined && isLinked(server)),
+    hasSentinel: views.length > 0,
     isSplit: isSplit(views.map(([primary = {}]) => primary)),
     primaryDownS: Math.min(...views.map(([primary]) => Number(primary?.['s-down-time'] ?? 0) / 1_000)),
     servers,
