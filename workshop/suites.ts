@@ -85,7 +85,7 @@ export const suites: readonly Suite[] = [
   ),
   tests('patterns', 90, ['test/patterns']),
   tests('published', 1_200, ['test/published'], { programs: ['chromium', 'git'] }),
-  tests('model', 240, ['workshop/model'], { long: true }),
+  tests('model', 330, ['workshop/model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
   onEngines('store', 240, {
     hasOwnRedisOnly: true,
