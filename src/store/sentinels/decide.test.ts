@@ -52,6 +52,8 @@ test('a tool that asks a complete primary for a copy gets it', () => {
 test('a server that does not wait for this primary proves nothing', () => {
   const otherPrimary = replica('b', { x: 5 }, { upstream: undefined });
   expect(mayCopy(toSurvey([replica('a', { x: 5 }), otherPrimary, replica('c', { x: 6 })]))).toBe(false);
+  const group = withPositions({ x: 5 }, { x: 6 });
+  expect(mayCopy({ ...group, servers: [...group.servers, replica('unlisted', { x: 5 })] })).toBe(false);
   // The primary still lists it, but it follows another server by now.
   const { primary, servers, ...rest } = withPositions({ x: 5 }, { x: 5 });
   expect(mayCopy({ ...rest, primary, servers: [primary, { ...servers[1], ...linked }] })).toBe(false);
