@@ -6,6 +6,7 @@ import type { Redis } from 'ioredis';
 import type { Names } from '../names.ts';
 import { hasSentinels } from './barrier.ts';
 import { isConnectionFault, neverSent, RefusedError } from './errors.ts';
+import { readInfoField } from './info-field.ts';
 import { toService } from './managed-service.ts';
 import { describeTooOld } from './sentinels/server.ts';
 import type { Persistence } from './server-state.ts';
@@ -76,7 +77,7 @@ export async function checkPersistence(target: Target): Promise<Persistence> {
     redis.info('persistence'),
     readFsync(redis),
   ]);
-  const read = (field: string) => Number(new RegExp(`^aof_${field}:(\\d+)`, 'm').exec(file)?.[1]);
+  const read = (field: string) => Number(readInfoField(file, `aof_${field}`));
   const isAppendOnly = read('enabled') === 1;
   const state = {
     isRewriting: read('rewrite_in_progress') === 1 || read('rewrite_scheduled') === 1,
@@ -87,12 +88,12 @@ export async function checkPersistence(target: Target): Promise<Persistence> {
   const groupFault = hasSentinels(redis) && (tooOld ?? (await checkConfig(redis, fsync)));
   const settings: Persistence = {
     ...(groupFault && { groupFault, isTooOld: tooOld !== undefined }),
-    evictionPolicy: /^maxmemory_policy:(\S+)/m.exec(memory)?.[1] ?? 'unknown',
-    service: toService(/^os:(.*)/m.exec(server)?.[1]),
+    evictionPolicy: readInfoField(memory, 'maxmemory_policy') ?? 'unknown',
+    service: toService(readInfoField(server, 'os')),
     isAppendOnly,
     isWritingFirstFile: isAppendOnly && isFirstRewrite(state, recallPersistence(target)),
     ...fsync,
-    hasMemoryLimit: !/^maxmemory:0\b/m.test(memory),
+    hasMemoryLimit: readInfoField(memory, 'maxmemory') !== '0',
   };
   const isAccepted = findWriteRefusal(settings) === undefined;
   const persistence = isAccepted ? settings : { ...settings, ...(await readContents(target)) };

@@ -1,4 +1,5 @@
 /** What one Redis server of a group reports about itself, and the settings that it needs. */
+import { readInfoField } from '../info-field.ts';
 import type { Contents } from './position.ts';
 
 /** The longest delay of a full copy that Redis accepts: 68 years. It is the lock that only Planbase opens. */
@@ -53,11 +54,9 @@ interface Upstream {
   readonly downS: number;
 }
 
-const readField = (info: string, name: string) => new RegExp(`^${name}:(\\S*)`, 'm').exec(info)?.[1];
-
 /** Reads a server's answer to `INFO`. */
 export function parseInfo(info: string) {
-  const read = (name: string) => readField(info, name) ?? '';
+  const read = (name: string) => readInfoField(info, name) ?? '';
   const upstream = {
     host: read('master_host'),
     port: read('master_port'),
@@ -91,9 +90,9 @@ export function listReplicas(info: string): ListedReplica[] {
  * command does not return after a read until something is written.
  */
 export function describeTooOld(info: string): string | undefined {
-  const valkey = readField(info, 'valkey_version');
+  const valkey = readInfoField(info, 'valkey_version');
   const [name, version = '', oldest] =
-    valkey === undefined ? ['Redis', readField(info, 'redis_version'), '7.4'] : ['Valkey', valkey, '8'];
+    valkey === undefined ? ['Redis', readInfoField(info, 'redis_version'), '7.4'] : ['Valkey', valkey, '8'];
   if (version.localeCompare(oldest, 'en', { numeric: true }) >= 0) return undefined;
   return `With Sentinels, Planbase needs at least Redis 7.4 or Valkey 8, but this is ${name} ${version}.`;
 }
