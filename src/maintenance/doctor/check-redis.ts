@@ -8,6 +8,7 @@ import {
   listRisks,
   unknownDurability,
 } from '../../store/durability.ts';
+import { readInfoField } from '../../store/info-field.ts';
 import { memoryWarnings, readMemory } from '../../store/memory.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
 import { findWriteRefusal } from '../../store/write-refusal.ts';
@@ -98,8 +99,7 @@ export async function checkRedis(store: Store, url: string, caFile?: string): Pr
 }
 
 async function readInfo({ redis }: Store, section: string, name: string): Promise<string> {
-  const line = (await redis.info(section)).split('\r\n').find((each) => each.startsWith(`${name}:`));
-  return line?.slice(name.length + 1) ?? '0';
+  return readInfoField(await redis.info(section), name) ?? '0';
 }
 
 type Server = Pick<URL, 'hostname' | 'port'>;
