@@ -82,6 +82,17 @@ export function testEverywhere(shopper: Awaited<ReturnType<typeof startShopper>>
     expect(await page.getByText('If you do nothing').count()).toBe(0);
   });
 
+  test.each([
+    [70_000, 'Apply by January 15', 1],
+    [45_000, 'After you update your application, your plan goes from', 0],
+  ])('after an income of %d last year, the price holds only after an update', async (income, text, bills) => {
+    await open(`zipCode=77004&age=50&income=40000&previousIncome=${income}&${renew(bayouGold)}`);
+    await expectShown(text);
+    await page.locator('.renewal .tag', { hasText: 'After you update your application' }).waitFor();
+    expect(await page.locator('.renewal .tag', { hasText: 'If you do nothing' }).count()).toBe(bills);
+    expect(await page.locator('.renewal').innerText()).not.toContain('We assume that your income');
+  });
+
   test('a half-filled form outlasts a reload, and Back from the results returns to the answers', async () => {
     const readForm = () =>
       Promise.all(['#place', '#age-0', '#age-1', '#income'].map((id) => page.inputValue(id)));

@@ -88,7 +88,9 @@ function Results({ query }: { readonly query: Query }) {
   if (refusal !== undefined && !found.isOld) return <Start query={query} refusal={refusal} />;
   const isBusy = found.isOld && found.error === undefined;
   const situation = quote && readSituation(quoted, quote);
-  const renewing = situation && extras?.toRenewing(toRequest(quoted), quote, situation.calendar);
+  const renewing =
+    situation &&
+    extras?.toRenewing({ ...toRequest(quoted), ...readRenewing(quoted) }, quote, situation.calendar);
   const renewal = renewing &&
     extras && {
       of: renewing,
