@@ -68,6 +68,8 @@ test.each([
   await using page = await open('files', base);
   const [next] = await Promise.all([
     page.waitForRequest((request) => request.isNavigationRequest()),
+    // Closing a page in the middle of a navigation can hang.
+    page.waitForEvent('load'),
     signOut(page),
   ]);
   expect(new URL(next.url()).pathname).toBe(path);
@@ -81,4 +83,5 @@ test("a canceled sign-in does not open the last person's account to the next one
   await page.goto(`${api}/explore?error=access_denied`);
   const [next] = await Promise.all([page.waitForRequest(/code_challenge=/), press(page, /^Sign in/)]);
   expect(new URL(next.url()).searchParams.get('prompt')).toBe('login');
+  await page.getByLabel('Operator').waitFor();
 });
