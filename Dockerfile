@@ -17,13 +17,13 @@ RUN rm -rf node_modules/typescript node_modules/bun-types node_modules/@zip.js/z
 
 FROM packages AS sources
 COPY openapi.yaml tsconfig.json ./
-COPY test/fixtures test/fixtures
 COPY examples examples
 COPY packages/planbase-client packages/planbase-client
 COPY local local
 COPY cli cli
 COPY web web
-COPY insurance insurance
+COPY quotes quotes
+COPY files files
 COPY src src
 # The committed page is that of the last release. The packages get a layer of their own, which seldom changes.
 # COPY keeps the checkout's permissions, which shut the image's user out if it was made with umask 027.

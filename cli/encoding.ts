@@ -1,5 +1,5 @@
 /** The option `--encoding` of the commands that read people's files. */
-import { createDecoder, EncodingError } from '../src/client/files/encoding-question.ts';
+import { createDecoder, EncodingError } from '../files/text/encoding-question.ts';
 import { type Options, UsageError } from '../src/commands/command.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import { toPrintable } from '../src/lib/printable.ts';

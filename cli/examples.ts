@@ -1,27 +1,32 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { openFiles } from '../insurance/plan-files/layouts.ts';
-import { mergeStated } from '../insurance/plan-files/stated-plan.ts';
-import { describe } from '../insurance/sheets/unreadable.ts';
+import plan from '../examples/plan.json' with { type: 'json' };
+import { newId, toChangeHeaders } from '../files/change-sets/names.ts';
+import { openFiles } from '../files/plans/layouts.ts';
+import { mergeStated } from '../files/plans/stated-plan.ts';
+import { describe } from '../files/sheets/unreadable.ts';
+import { toPlanPath } from '../files/writes/send.ts';
 import { mapEach } from '../local/api.ts';
 import { sendCommand } from '../local/engines/redis.ts';
 import type { Instance } from '../local/instance.ts';
 import { readClaim } from '../local/token.ts';
-import { newId, toChangeHeaders } from '../src/client/change-sets/names.ts';
-import { toPlanPath } from '../src/client/writes/send.ts';
+import { throwUnreachable } from '../local/unreachable.ts';
+import { toListsPath, toNamesPath } from '../quotes/cli/drugs/api-target.ts';
+import { Insurers } from '../quotes/cli/drugs/insurers.ts';
+import { exampleDrugNames, makeExampleLists } from '../quotes/cli/examples/drugs.ts';
+import {
+  exampleState,
+  exampleYears,
+  listDeclarations,
+  makeExampleMarket,
+} from '../quotes/cli/examples/market.ts';
+import { fictional, isUnchanged, lacksMark } from '../quotes/cli/examples/recognize.ts';
 import { toRevision } from '../src/lib/entity-tag.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import { readLines } from '../src/lib/json/lines.ts';
 import type { Print } from '../src/lib/terminal/print.ts';
-import { throwUnreachable } from '../src/lib/terminal/unreachable.ts';
 import type { Names } from '../src/names.ts';
 import type { MarketDeclaration, Plan } from '../src/plan/types.ts';
-import plan from '../test/fixtures/plan.json' with { type: 'json' };
-import { toListsPath, toNamesPath } from './drugs/api-target.ts';
-import { Insurers } from './drugs/insurers.ts';
-import { exampleDrugNames, makeExampleLists } from './examples/drugs.ts';
-import { exampleState, exampleYears, listDeclarations, makeExampleMarket } from './examples/market.ts';
-import { fictional, isUnchanged, lacksMark } from './examples/recognize.ts';
 import { throwExplained, toClient } from './import/api.ts';
 import { sendAll } from './import/send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './import/sender.ts';

@@ -7,12 +7,12 @@ import { withFiles } from '../src/config/files.ts';
 import { issuers } from '../src/config/issuers.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import { isProduction, program } from '../src/lib/terminal/program.ts';
-import { throwUnreachable } from '../src/lib/terminal/unreachable.ts';
 import { toEndpoints } from './endpoints.ts';
 import { requireExternal } from './external.ts';
 import type { Environment, Instance } from './instance.ts';
 import { defaultAccount, developmentClient } from './issuer/account.ts';
 import { clientSecret } from './secrets.ts';
+import { throwUnreachable } from './unreachable.ts';
 
 export interface TokenRequest {
   /** Scopes, separated by spaces. */

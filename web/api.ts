@@ -13,11 +13,11 @@ export type PlanSummary = Schemas['PlanSummary'];
 
 export { baseUrl };
 
-let published: typeof import('./published.ts') | undefined;
+let published: typeof import('../quotes/web/published.ts') | undefined;
 
 export async function loadPublished() {
   // Even a script that is loaded would arrive only after the next frame.
-  published ??= await import('./published.ts');
+  published ??= await import('../quotes/web/published.ts');
   published.editions.addEventListener('change', announceEdition);
   return published;
 }

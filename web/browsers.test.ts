@@ -2,6 +2,7 @@
 import { expect, test } from 'bun:test';
 import data from '@mdn/browser-compat-data' with { type: 'json' };
 import { readPage } from '../src/lib/read-page.ts';
+import { root } from '../src/lib/terminal/program.ts';
 import { newestSelector, oldestBrowsers } from './browsers.ts';
 import { listTooNewInScript } from './too-new/scripts.fixture.ts';
 import { listTooNewInStyles } from './too-new/styles.fixture.ts';
@@ -44,11 +45,11 @@ test.each(Object.keys(bundles))('%s works in the oldest browsers', (name) => {
 });
 
 // Scripts carry some of them as text.
-const sheets = [...new Bun.Glob('**/*.css').scanSync(import.meta.dir)].filter(
-  (path) => !path.startsWith('generated'),
-);
+const sheets = ['web', 'quotes/web']
+  .flatMap((folder) => [...new Bun.Glob(`${folder}/**/*.css`).scanSync(root)])
+  .filter((path) => !path.startsWith('web/generated'));
 test.each(sheets)('the source %s works in the oldest browsers', async (path) => {
-  expect(listTooNewInStyles(await read(path))).toEqual([]);
+  expect(listTooNewInStyles(await read(`../${path}`))).toEqual([]);
 });
 
 test.each(Object.entries(oldestBrowsers))(

@@ -1,8 +1,8 @@
 import { expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
-import { findServices } from '../insurance/rules/care/benefits.ts';
-import { toPrice } from '../insurance/rules/care/cost-sharing.ts';
 import { withChunks } from '../src/lib/module-preloads.ts';
+import { findServices } from '../src/plan/care/benefits.ts';
+import { toPrice } from '../src/plan/care/cost-sharing.ts';
 import type { Plan } from '../src/plan/types.ts';
 import { build } from './build.ts';
 

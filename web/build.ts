@@ -2,12 +2,14 @@
 import { rm } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { listStatesByFips } from '../insurance/places/counties.ts';
 import { hashName, hashPageSources } from '../src/lib/page-sources.ts';
+import { listStatesByFips } from '../src/plan/places/counties.ts';
 import { oldestBrowsers } from './browsers.ts';
 import { catalogs } from './messages/catalog.ts';
 
 const at = (name: string) => fileURLToPath(new URL(name, import.meta.url));
+
+const prefetch = '../quotes/web/prefetch.ts';
 
 /** In browsers, csv-parse needs its own build. */
 const csvParse: Bun.BunPlugin = {
@@ -88,7 +90,7 @@ async function bundle(
     minChunkSize: splitting ? 16_384 : 0,
     naming: { entry: outputName, chunk: '[name]-[hash].js' },
     define: { 'process.env.NODE_ENV': '"production"', 'process.env.PLANBASE_TEST_DAY': 'undefined' },
-    plugins: name === 'prefetch.ts' ? [statesOnly] : [csvParse, catalogs, prefetchApart, sheetApart],
+    plugins: name === prefetch ? [statesOnly] : [csvParse, catalogs, prefetchApart, sheetApart],
   });
   return built.outputs;
 }
@@ -101,7 +103,7 @@ async function bundle(
 export async function build(options: Options = {}): Promise<Readonly<Record<string, string>>> {
   const outputs = [
     ...(await bundle('main.tsx', 'main.js', true, options)),
-    ...(await bundle('prefetch.ts', 'prefetch.js', false, options)),
+    ...(await bundle(prefetch, 'prefetch.js', false, options)),
     ...(await bundle('style.css', 'style.css', false, options)),
     ...(await bundle('ui/worker/tasks.ts', 'files.js', false, options)),
   ];

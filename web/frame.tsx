@@ -1,9 +1,9 @@
 /** What surrounds every view. */
 
+import { DataSource } from '../quotes/web/data-source.tsx';
 import { findToday, toLongDay } from '../src/lib/days.ts';
 import { keepLanguage, type Query } from './address/query.ts';
 import { useLoaded } from './api.ts';
-import { DataSource } from './data-source.tsx';
 import { listOtherLanguages, say, t } from './messages/language.ts';
 import { toHref } from './navigation/location.ts';
 import { isPublished, mayHave, readMe, readToken, readVisitor, signOut } from './session.ts';

@@ -1,11 +1,12 @@
 import { render } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
+import { markBroker } from '../quotes/web/broker-mark.ts';
+import { OutdatedSite } from '../quotes/web/data-source.tsx';
+import { Finder } from '../quotes/web/shop/finder/finder.tsx';
 import { hasPlace, type Query } from './address/query.ts';
 import { useLoaded } from './api.ts';
 import { toBrandColors } from './brand-colors.ts';
-import { markBroker } from './broker-mark.ts';
 import { newestSelector } from './browsers.ts';
-import { OutdatedSite } from './data-source.tsx';
 import { Footer, Header } from './frame.tsx';
 import { surviveTranslation } from './messages/browser-translation.ts';
 import { loadWords, readLanguage, say, speak, t } from './messages/language.ts';
@@ -20,7 +21,6 @@ import {
 import { focusContent } from './navigation/place.ts';
 import { readOrg } from './organization.ts';
 import { finishSignIn, isFramed, isPublished, readVisitor, signIn } from './session.ts';
-import { Finder } from './shop/finder/finder.tsx';
 import { hasInsurance, site } from './site.ts';
 import { resumeTabWork } from './tab-work.ts';
 import { Glossary } from './ui/glossary.tsx';
@@ -80,7 +80,10 @@ function App(props: { readonly failure: string | undefined }) {
   );
 }
 
-const scripts = { tools: () => import('./tools.tsx'), details: () => import('./shop/details.tsx') };
+const scripts = {
+  tools: () => import('./tools.tsx'),
+  details: () => import('../quotes/web/shop/details.tsx'),
+};
 
 function View({ query }: { readonly query: Query }) {
   const [error, reset] = useErrorBoundary((thrown) => reportError(thrown));

@@ -1,5 +1,13 @@
 /** The views for professionals and staff. They are a script of their own, which shoppers never load. */
 
+import position from '../quotes/web/analyst/position/position.css' with { type: 'text' };
+import { PositionView } from '../quotes/web/analyst/position/position.tsx';
+import book from '../quotes/web/broker/book/book.css' with { type: 'text' };
+import { BookView } from '../quotes/web/broker/book/book-view.tsx';
+import proposal from '../quotes/web/broker/book/proposal.css' with { type: 'text' };
+import census from '../quotes/web/broker/census/census.css' with { type: 'text' };
+import { CensusView } from '../quotes/web/broker/census/census-view.tsx';
+import spreadsheet from '../quotes/web/broker/spreadsheet/spreadsheet.css' with { type: 'text' };
 import activity from './admin/activity/activity.css' with { type: 'text' };
 import { ActivityView } from './admin/activity/view.tsx';
 import shared from './admin/console/console.css' with { type: 'text' };
@@ -12,14 +20,6 @@ import { QueryView } from './admin/query/view.tsx';
 import search from './admin/search/search.css' with { type: 'text' };
 import { SearchView } from './admin/search/view.tsx';
 import { SheetView } from './admin/sheet/view.tsx';
-import position from './analyst/position/position.css' with { type: 'text' };
-import { PositionView } from './analyst/position/position.tsx';
-import book from './broker/book/book.css' with { type: 'text' };
-import { BookView } from './broker/book/book-view.tsx';
-import proposal from './broker/book/proposal.css' with { type: 'text' };
-import census from './broker/census/census.css' with { type: 'text' };
-import { CensusView } from './broker/census/census-view.tsx';
-import spreadsheet from './broker/spreadsheet/spreadsheet.css' with { type: 'text' };
 import columns from './ui/columns/columns.css' with { type: 'text' };
 import { DownloadButton } from './ui/download.tsx';
 import table from './ui/table.css' with { type: 'text' };
@@ -55,7 +55,7 @@ export const components: Components<'tools'> = {
       download={
         <DownloadButton
           fileName="quote"
-          toSheets={async () => (await import('./shop/details.tsx')).toOfferSheets(query)}
+          toSheets={async () => (await import('../quotes/web/shop/details.tsx')).toOfferSheets(query)}
         />
       }
     />

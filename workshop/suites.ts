@@ -77,7 +77,7 @@ export const suites: readonly Suite[] = [
   tests(
     'unit',
     300,
-    ['src', 'insurance', 'web', 'generator', 'local', 'cli', 'workshop', 'load', 'packages'],
+    ['src', 'files', 'quotes', 'web', 'generator', 'local', 'cli', 'workshop', 'load', 'packages'],
     {
       tools: [jsonSchemaSuite],
       programs: ['openssl', 'git'],

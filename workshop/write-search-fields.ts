@@ -4,8 +4,8 @@ import { toCopySort } from '../src/es/joins/benefit-copies.ts';
 import { findOwnAmount } from '../src/es/own-amounts.ts';
 import { partsByRelation } from '../src/es/parts.ts';
 import { toPath } from '../src/es/paths.ts';
-import { isWholePath } from '../src/handlers/plan-search/field-list.ts';
-import { type FieldType, fixedPaths, mapPaths, resolvePath } from '../src/handlers/search/resolve-path.ts';
+import { type FieldType, fixedPaths, mapPaths, resolvePath } from '../src/handlers/compiler/resolve-path.ts';
+import { isWholePath } from '../src/handlers/elastic/field-list.ts';
 import { writeOrCheck } from './stale-files.ts';
 
 const typeNames: Readonly<Record<FieldType, string>> = {

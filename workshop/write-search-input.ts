@@ -4,14 +4,14 @@ import { bundle } from '../generator/compile/bundle.ts';
 import { prepareAll } from '../generator/compile/prepare.ts';
 import { listPatternWords } from '../generator/emit/validators.ts';
 import { attributesMap } from '../src/es/entries.ts';
-import { planSearchBounds } from '../src/handlers/search/compilation.ts';
+import { planSearchBounds } from '../src/handlers/compiler/compilation.ts';
 import {
   fixedPaths,
   mapPaths,
   type ResolvedPath,
   toEntryPattern,
   wholeMaps,
-} from '../src/handlers/search/resolve-path.ts';
+} from '../src/handlers/compiler/resolve-path.ts';
 import { writeOrCheck } from './stale-files.ts';
 
 const contract = await Bun.file(new URL('../src/routes/generated/openapi.json', import.meta.url)).json();
@@ -74,7 +74,7 @@ function addNamesInMaps(): void {
     schemas[name] = { type: 'string', if: { pattern }, else: { enum: schemas[name].enum } };
 }
 
-/** Adds the options that `src/handlers/search/input.ts` describes, and a few of Elasticsearch's. */
+/** Adds the options that `src/handlers/compiler/input.ts` describes, and a few of Elasticsearch's. */
 function addOptions(): void {
   addProperties('SearchRequest', { post_filter: refer('SearchQuery') });
   addProperties('BoolClause', {
@@ -128,5 +128,5 @@ const types = `import type { Check } from '../../../routes/generated/validators.
 
 export declare const checkSearchInput: Check;
 `;
-await writeOrCheck('src/handlers/search/generated/validators.js', banner + code);
-await writeOrCheck('src/handlers/search/generated/validators.d.ts', banner + types);
+await writeOrCheck('src/handlers/compiler/generated/validators.js', banner + code);
+await writeOrCheck('src/handlers/compiler/generated/validators.d.ts', banner + types);

@@ -148,10 +148,10 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-      - name: Run the quote of insurance/README.md, and compare the tax credit
+      - name: Run the quote of quotes/README.md, and compare the tax credit
         run: |
-          read -ra words < <(grep -m 1 '^\./dev quote' insurance/README.md)
-          credit=$(grep -m 1 '^You may get a tax credit' insurance/README.md)
+          read -ra words < <(grep -m 1 '^\./dev quote' quotes/README.md)
+          credit=$(grep -m 1 '^You may get a tax credit' quotes/README.md)
           ${{ matrix.program }} "${words[@]:1}" | tee quote.txt
           grep -F "$credit" quote.txt
 

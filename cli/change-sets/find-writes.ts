@@ -1,5 +1,5 @@
-import { findChangeSet } from '../../src/client/change-sets/find.ts';
-import type { Send, Written } from '../../src/client/change-sets/history.ts';
+import { findChangeSet } from '../../files/change-sets/find.ts';
+import type { Send, Written } from '../../files/change-sets/history.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';

@@ -1,18 +1,7 @@
+import { describeCounts } from '../../files/change-sets/describe.ts';
+import { type ChangeSet, listChangeSets, type Send, type Written } from '../../files/change-sets/history.ts';
+import { type Listed, readUndone, toKey, toListed, type Undone } from '../../files/change-sets/undone.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { describeCounts } from '../../src/client/change-sets/describe.ts';
-import {
-  type ChangeSet,
-  listChangeSets,
-  type Send,
-  type Written,
-} from '../../src/client/change-sets/history.ts';
-import {
-  type Listed,
-  readUndone,
-  toKey,
-  toListed,
-  type Undone,
-} from '../../src/client/change-sets/undone.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { type Chunks, readText } from '../../files/text/decode.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { chooseInstance, makeFolder } from '../../local/instance.ts';
-import { type Chunks, readText } from '../../src/client/files/decode.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { parseConsole } from '../../src/lib/kibana-console.ts';

@@ -2,7 +2,7 @@ import { afterAll, beforeEach, expect, test } from 'bun:test';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { makePlan } from '../../insurance/rules/document/make.ts';
+import { makePlan } from '../../src/plan/rates/make.ts';
 import { runInProcess } from '../../test/support/command-in-process.ts';
 import { planNumber } from '../../test/support/plans.ts';
 import { exportPlans } from './export.ts';

@@ -1,10 +1,10 @@
 import { createReadStream, createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { CatalogTable } from '../../insurance/plan-files/catalog/catalog-table.ts';
-import { type PlanAtRevision, PlanTable } from '../../insurance/plan-files/table/plan-table.ts';
+import { CatalogTable } from '../../files/plans/catalog/catalog-table.ts';
+import { type PlanAtRevision, PlanTable } from '../../files/plans/table/plan-table.ts';
+import type { Chunks } from '../../files/text/decode.ts';
+import { PlanFile } from '../../files/text/plan-file.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import type { Chunks } from '../../src/client/files/decode.ts';
-import { PlanFile } from '../../src/client/files/plan-file.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';

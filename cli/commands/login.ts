@@ -1,7 +1,7 @@
 import { chooseInstance } from '../../local/instance.ts';
+import { throwUnreachable } from '../../local/unreachable.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { throwUnreachable } from '../../src/lib/terminal/unreachable.ts';
 import { DeniedError } from '../import/api.ts';
 import { LoginFile, type Provider } from '../sign-in/login-file.ts';
 import { readMe, withToken } from '../sign-in/me.ts';

@@ -1,6 +1,6 @@
+import plan from '../../examples/plan.json' with { type: 'json' };
+import queries from '../../examples/seed-queries.json' with { type: 'json' };
 import { program } from '../../src/lib/terminal/program.ts';
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
-import queries from '../../test/fixtures/seed-queries.json' with { type: 'json' };
 
 /**
  * Prints each of the eight queries as a user would type it, and sends it. Returns whether all succeeded.

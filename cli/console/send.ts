@@ -1,8 +1,8 @@
+import { throwUnreachable } from '../../local/unreachable.ts';
 import { readAdvice, type SearchAdvice } from '../../packages/planbase-client/advice.ts';
 import { toOrgHeaders } from '../../packages/planbase-client/organization.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type ConsoleRequest, toSearchBody } from '../../src/lib/kibana-console.ts';
-import { throwUnreachable } from '../../src/lib/terminal/unreachable.ts';
 import { refuseWrongUrl } from '../wrong-url.ts';
 
 export interface Destination {

@@ -1,4 +1,4 @@
-import { toPlanPath } from '../../src/client/writes/send.ts';
+import { toPlanPath } from '../../files/writes/send.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { readMe } from '../sign-in/me.ts';
 import { type Api, get } from './api.ts';

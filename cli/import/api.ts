@@ -1,10 +1,10 @@
+import type { Send } from '../../files/change-sets/history.ts';
+import { throwUnreachable } from '../../local/unreachable.ts';
 import { knownErrors } from '../../packages/planbase-client/error.ts';
 import { connect, type Planbase, PlanbaseError } from '../../packages/planbase-client/index.ts';
 import { askEachTime } from '../../packages/planbase-client/tokens.ts';
-import type { Send } from '../../src/client/change-sets/history.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { throwUnreachable } from '../../src/lib/terminal/unreachable.ts';
 import { refuseWrongUrl, withScheme } from '../wrong-url.ts';
 
 /** An API, and tokens for it. */

@@ -1,6 +1,6 @@
 import { expect, spyOn, test } from 'bun:test';
-import { addSaved } from '../../insurance/people-files/census/corrections.ts';
-import { convertCatalog } from '../../insurance/plan-files/catalog/catalog.fixture.ts';
+import { addSaved } from '../../files/columns/corrections.ts';
+import { convertCatalog } from '../../files/plans/catalog/catalog.fixture.ts';
 import { confirmColumns } from './confirm-columns.ts';
 
 test('the review marks and counts unreadable prices, and explains the ID', async () => {

@@ -6,8 +6,8 @@ import {
   ignore,
   type SavedCorrections,
   toPlain,
-} from '../../insurance/people-files/census/corrections.ts';
-import type { ReviewedColumn } from '../../insurance/people-files/census/review.ts';
+} from '../../files/columns/corrections.ts';
+import type { ReviewedColumn } from '../../files/columns/review.ts';
 import {
   type CatalogReview,
   type ColumnChoices,
@@ -15,7 +15,7 @@ import {
   isReusable,
   type Question,
   toDefault,
-} from '../../insurance/plan-files/catalog/review-types.ts';
+} from '../../files/plans/catalog/review-types.ts';
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -28,7 +28,7 @@ import {
   readSaved,
   reviewOptions,
   writeSaved,
-} from '../census/review.ts';
+} from './review-columns.ts';
 
 export const columnOptions = {
   'accept-columns': { text: 'Accept the proposed columns of a table with one row per plan.' },

@@ -3,9 +3,9 @@ import {
   describeDeclaration,
   settle,
   toMarketPath,
-} from '../../insurance/plan-files/declarations.ts';
-import { declare } from '../../insurance/plan-files/declare.ts';
-import { ResponseError } from '../../src/client/writes/send.ts';
+} from '../../files/plans/declarations.ts';
+import { declare } from '../../files/plans/declare.ts';
+import { ResponseError } from '../../files/writes/send.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Api, toSend } from './api.ts';

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
-import { explainRefusal, type FileLine } from '../../src/client/files/file-line.ts';
+import { explainRefusal, type FileLine } from '../../files/text/file-line.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { listVariantIds } from '../../src/plan/id.ts';
 import { type FailedLine, objectOwned } from './exchange.ts';

@@ -1,6 +1,6 @@
 import { appendFileSync, rmSync } from 'node:fs';
-import { toLabel } from '../../insurance/plan-files/decision.ts';
-import type { Finding } from '../../insurance/rules/checks/finding.ts';
+import type { Finding } from '../../files/checks/finding.ts';
+import { toLabel } from '../../files/plans/decision.ts';
 import { count } from '../../src/lib/count.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { toPrintable } from '../../src/lib/printable.ts';

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'bun:test';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inVariants, makeVariants, setLimits } from '../../insurance/rules/checks/variants.fixture.ts';
+import { inVariants, makeVariants, setLimits } from '../../files/checks/variants.fixture.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'planbase-printed-'));
 afterAll(() => rmSync(folder, { recursive: true }));

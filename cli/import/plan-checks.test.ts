@@ -2,9 +2,9 @@ import { afterAll, expect, spyOn, test } from 'bun:test';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inVariants, makeVariants, setLimits } from '../../insurance/rules/checks/variants.fixture.ts';
-import { Edition } from '../publish/edition.ts';
-import { addFiles } from '../publish/from-files.ts';
+import { inVariants, makeVariants, setLimits } from '../../files/checks/variants.fixture.ts';
+import { Edition } from '../../quotes/cli/publish/edition.ts';
+import { addFiles } from '../../quotes/cli/publish/from-files.ts';
 import { PlanChecks } from './plan-checks.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'planbase-checks-'));

@@ -4,12 +4,12 @@
  * file. If they don't, the variants read so far are kept compressed, up to a memory limit, until the rest arrive.
  */
 
-import { JsonDoubts } from '../../insurance/plan-files/json/doubts.ts';
-import type { Step } from '../../insurance/plan-files/steps.ts';
-import { checkPlan } from '../../insurance/rules/checks/check-plan.ts';
-import { listSiblingIds, listUsualVariants, toPlanKey } from '../../insurance/rules/checks/variants.ts';
+import { checkPlan } from '../../files/checks/check-plan.ts';
+import { listSiblingIds, listUsualVariants, toPlanKey } from '../../files/checks/variants.ts';
+import { JsonDoubts } from '../../files/plans/json/doubts.ts';
+import type { Step } from '../../files/plans/steps.ts';
+import { toPlanPath } from '../../files/writes/send.ts';
 import { identifyPlan } from '../../packages/planbase-client/organization.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { sayDetail } from '../../src/commands/details.ts';
 import { count } from '../../src/lib/count.ts';
 import { toPrintable } from '../../src/lib/printable.ts';

@@ -1,6 +1,6 @@
-import { type Decision, isWritten } from '../../insurance/plan-files/decision.ts';
-import type { Step } from '../../insurance/plan-files/steps.ts';
-import { heldReason } from '../../insurance/plan-files/whole-plan.ts';
+import { type Decision, isWritten } from '../../files/plans/decision.ts';
+import type { Step } from '../../files/plans/steps.ts';
+import { heldReason } from '../../files/plans/whole-plan.ts';
 import { explain } from './failures.ts';
 import { toText } from './plan-text.ts';
 import { explainMistakes, readPlanLine } from './read-plan-line.ts';

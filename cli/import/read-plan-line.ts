@@ -1,6 +1,6 @@
 // This is the command's only direct import from the server's handlers. A dry run and `publish` need it to refuse
 // exactly the lines that the API refuses.
-import { withoutStaleTexts } from '../../insurance/rules/care/stale-texts.ts';
+
 import {
   type BriefLine,
   completeLine,
@@ -8,6 +8,7 @@ import {
   refuseMistakes,
   type WholeLine,
 } from '../../src/handlers/imports/read-line.ts';
+import { withoutStaleTexts } from '../../src/plan/care/stale-texts.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { explain } from './failures.ts';
 import { maxLineBytes } from './sender.ts';

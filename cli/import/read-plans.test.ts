@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
-import type { Chunks } from '../../src/client/files/decode.ts';
-import { explainRefusal, parseInPlace } from '../../src/client/files/file-line.ts';
-import { PlanFile } from '../../src/client/files/plan-file.ts';
+import type { Chunks } from '../../files/text/decode.ts';
+import { explainRefusal, parseInPlace } from '../../files/text/file-line.ts';
+import { PlanFile } from '../../files/text/plan-file.ts';
 import { planNumber } from '../../test/support/plans.ts';
 
 const plans = ['a', 'b', 'c'].map((suffix) => {

@@ -1,7 +1,7 @@
-import { readJsonBytes } from '../../insurance/plan-files/json/zipped-json.ts';
-import type { PlanAtRevision } from '../../insurance/plan-files/table/plan-table.ts';
-import type { Chunks } from '../../src/client/files/decode.ts';
-import { type PlanFile, unclosedArray } from '../../src/client/files/plan-file.ts';
+import { readJsonBytes } from '../../files/plans/json/zipped-json.ts';
+import type { PlanAtRevision } from '../../files/plans/table/plan-table.ts';
+import type { Chunks } from '../../files/text/decode.ts';
+import { type PlanFile, unclosedArray } from '../../files/text/plan-file.ts';
 
 /** Parses a line of a file: a plan, or one with its revision. */
 export function parsePlan(line: string): PlanAtRevision {

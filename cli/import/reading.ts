@@ -1,6 +1,6 @@
 /** What `import` and `publish` share: which files to read, and how. */
 import { existsSync, statSync } from 'node:fs';
-import type { StepOptions } from '../../insurance/plan-files/steps.ts';
+import type { StepOptions } from '../../files/plans/steps.ts';
 import type { Options, Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { encodingOption, readEncoding } from '../encoding.ts';

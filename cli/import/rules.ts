@@ -1,4 +1,4 @@
-import type { Rules } from '../../insurance/plan-files/decision.ts';
+import type { Rules } from '../../files/plans/decision.ts';
 import { findSubject } from '../sign-in/me.ts';
 import { nameChangeSet } from './change.ts';
 import type { ImportOptions } from './options.ts';

@@ -1,9 +1,9 @@
-import { OtherLayoutError } from '../../insurance/plan-files/catalog/detect.ts';
-import { openFiles } from '../../insurance/plan-files/layouts.ts';
+import { OtherLayoutError } from '../../files/plans/catalog/detect.ts';
+import { openFiles } from '../../files/plans/layouts.ts';
+import { ApiTarget } from '../../quotes/cli/drugs/api-target.ts';
+import { readWithDrugs } from '../../quotes/cli/drugs/drug-files.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { ApiTarget } from '../drugs/api-target.ts';
-import { readWithDrugs } from '../drugs/drug-files.ts';
 import { offerEncodings } from '../encoding.ts';
 import { findOrgAnyway } from '../sign-in/me.ts';
 import { hasInsurance } from '../up/has-insurance.ts';

@@ -3,7 +3,7 @@
  * because the history also keeps writes that the store has lost.
  */
 
-import { toPlanPath } from '../../src/client/writes/send.ts';
+import { toPlanPath } from '../../files/writes/send.ts';
 import { toRevision } from '../../src/lib/entity-tag.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get } from './api.ts';

@@ -1,4 +1,4 @@
-import { toPlanPath } from '../../src/client/writes/send.ts';
+import { toPlanPath } from '../../files/writes/send.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { delay } from '../../src/lib/delay.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';

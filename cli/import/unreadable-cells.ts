@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import type { UnreadableCell } from '../../insurance/sheets/row.ts';
-import { describe } from '../../insurance/sheets/unreadable.ts';
+import type { UnreadableCell } from '../../files/sheets/row.ts';
+import { describe } from '../../files/sheets/unreadable.ts';
 import { count } from '../../src/lib/count.ts';
 import { findMaxPrinted } from './max-printed.ts';
 

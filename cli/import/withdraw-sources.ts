@@ -3,19 +3,19 @@
  * module clears them when a JSON file changes the market, so that quotes do not attribute the changed plans to CMS.
  */
 
-import { stateOfPlan } from '../../insurance/plan-files/cms/values.ts';
+import { stateOfPlan } from '../../files/plans/cms/values.ts';
 import {
   listQuotingMarkets,
   type MarketName,
   toMarketPath,
   toSourceWithdrawal,
-} from '../../insurance/plan-files/declarations.ts';
-import { areOutdatedByEdits } from '../../insurance/plan-files/declare.ts';
-import { readSources } from '../../insurance/plan-files/sources.ts';
-import { withoutStaleTexts } from '../../insurance/rules/care/stale-texts.ts';
+} from '../../files/plans/declarations.ts';
+import { areOutdatedByEdits } from '../../files/plans/declare.ts';
+import { readSources } from '../../files/plans/sources.ts';
 import { tree } from '../../src/es/generated/tree.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { completePlan, isWhole } from '../../src/plan/brief/complete.ts';
+import { withoutStaleTexts } from '../../src/plan/care/stale-texts.ts';
 import { parseObjectId } from '../../src/plan/id.ts';
 import type { Plan, PlanInput } from '../../src/plan/types.ts';
 import type { ApiSupplier } from './api-supplier.ts';

@@ -1,13 +1,13 @@
 /** Opens the files of a sync. Nobody is there to answer, so whatever an import would ask about stops it. */
 
-import type { CatalogReview, ColumnChoices } from '../../insurance/plan-files/catalog/review-types.ts';
-import { defaultHeader } from '../../insurance/plan-files/catalog/review-types.ts';
-import { type FindFault, openJson } from '../../insurance/plan-files/json/open-json.ts';
-import { findZippedJson } from '../../insurance/plan-files/json/zipped-json.ts';
-import { openFiles, type PlanFiles } from '../../insurance/plan-files/layouts.ts';
-import { cmsReason } from '../../insurance/plan-files/revisions.ts';
-import { openPlanTables } from '../../insurance/sheets/table.ts';
-import type { NamedFile } from '../../src/client/files/decode.ts';
+import type { CatalogReview, ColumnChoices } from '../../files/plans/catalog/review-types.ts';
+import { defaultHeader } from '../../files/plans/catalog/review-types.ts';
+import { type FindFault, openJson } from '../../files/plans/json/open-json.ts';
+import { findZippedJson } from '../../files/plans/json/zipped-json.ts';
+import { openFiles, type PlanFiles } from '../../files/plans/layouts.ts';
+import { cmsReason } from '../../files/plans/revisions.ts';
+import { openPlanTables } from '../../files/sheets/table.ts';
+import type { NamedFile } from '../../files/text/decode.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toShellWord } from '../../src/lib/shell-word.ts';
 import { program } from '../../src/lib/terminal/program.ts';

@@ -1,8 +1,8 @@
 /** Prepares the plans of a file for the decisions of an import, and collects what only a sync needs of them. */
-import type { Item } from '../../insurance/plan-files/layout.ts';
-import type { PlanFiles } from '../../insurance/plan-files/layouts.ts';
-import { mergeStated, type StatedPlan } from '../../insurance/plan-files/stated-plan.ts';
-import { describe } from '../../insurance/sheets/unreadable.ts';
+import type { Item } from '../../files/plans/layout.ts';
+import type { PlanFiles } from '../../files/plans/layouts.ts';
+import { mergeStated, type StatedPlan } from '../../files/plans/stated-plan.ts';
+import { describe } from '../../files/sheets/unreadable.ts';
 import { type Label, labelField, withoutLabel } from '../../src/plan/sync-label.ts';
 import { makeLabel } from './label.ts';
 import { type Outline, type Snapshot, toOutline } from './snapshot.ts';

@@ -5,13 +5,14 @@
  * It keeps no journal and takes no lock. Each write is conditional on the revision that was compared, so the next run
  * after a kill writes the rest, and of two runs at a time, one is refused or finds the other's writes at its end.
  */
-import type { Decision } from '../../insurance/plan-files/decision.ts';
-import { declareAll } from '../../insurance/plan-files/declare.ts';
-import { describeChanges, writeLine } from '../../insurance/rules/document/describe.ts';
-import { newId, toChangeHeaders } from '../../src/client/change-sets/names.ts';
+
+import { newId, toChangeHeaders } from '../../files/change-sets/names.ts';
+import type { Decision } from '../../files/plans/decision.ts';
+import { declareAll } from '../../files/plans/declare.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { program } from '../../src/lib/terminal/program.ts';
+import { describeChanges, writeLine } from '../../src/plan/rates/describe.ts';
 import { offerEncodings } from '../encoding.ts';
 import { type Api, toSend } from '../import/api.ts';
 import { PlanChecks } from '../import/plan-checks.ts';

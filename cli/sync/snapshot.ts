@@ -5,9 +5,9 @@
  * Labels are kept apart, and every plan and revision is shown without its label. So a label is never merged, and is
  * never taken for an edit.
  */
-import type { FoundPlan, StoredPlans } from '../../insurance/plan-files/decision.ts';
-import { isFromCms } from '../../insurance/plan-files/imported-plan.ts';
-import { type NewestPlan, Revisions } from '../../insurance/plan-files/revisions.ts';
+import type { FoundPlan, StoredPlans } from '../../files/plans/decision.ts';
+import { isFromCms } from '../../files/plans/imported-plan.ts';
+import { type NewestPlan, Revisions } from '../../files/plans/revisions.ts';
 import { type Label, readLabel, withLabel, withoutLabel } from '../../src/plan/sync-label.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Api } from '../import/api.ts';

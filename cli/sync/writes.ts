@@ -1,10 +1,10 @@
 /** The writes of a sync, which wait in memory until the whole file has been checked. */
-import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
-import type { Decision } from '../../insurance/plan-files/decision.ts';
-import { toPlanId } from '../../insurance/plan-files/whole-plan.ts';
-import { Batcher, type Unit } from '../../src/client/writes/batcher.ts';
-import type { Send } from '../../src/client/writes/send.ts';
-import { type Fault, type Item, type Terms, toWrite } from '../../src/client/writes/transact.ts';
+import { getOrAdd } from '../../files/plans/cms/values.ts';
+import type { Decision } from '../../files/plans/decision.ts';
+import { toPlanId } from '../../files/plans/whole-plan.ts';
+import { Batcher, type Unit } from '../../files/writes/batcher.ts';
+import type { Send } from '../../files/writes/send.ts';
+import { type Fault, type Item, type Terms, toWrite } from '../../files/writes/transact.ts';
 import { pack, unpack } from './packed.ts';
 
 interface PackedWrite {

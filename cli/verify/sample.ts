@@ -1,5 +1,5 @@
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
-import queries from '../../test/fixtures/seed-queries.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
+import queries from '../../examples/seed-queries.json' with { type: 'json' };
 
 /** The sample plan and the eight queries that find its objects. */
 export interface Sample {

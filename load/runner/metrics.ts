@@ -1,6 +1,6 @@
 import { table } from '../../src/lib/terminal/print.ts';
-import { quantile } from '../../workshop/bench/harness/statistics.ts';
 import { InvalidOptions } from './refusals.ts';
+import { quantile } from './statistics.ts';
 
 export type MetricType = 'counter' | 'rate' | 'trend';
 export type Tags = Readonly<Record<string, string>>;

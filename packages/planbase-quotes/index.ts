@@ -1,5 +1,5 @@
-import { createGroupQuote, listPositions } from '../../insurance/published/group-operations.ts';
-import type { PublishedMarkets } from '../../insurance/published/markets.ts';
+import { createGroupQuote, listPositions } from '../../quotes/published/group-operations.ts';
+import type { PublishedMarkets } from '../../quotes/published/markets.ts';
 import {
   createQuote,
   findPlaces,
@@ -7,10 +7,10 @@ import {
   getPlan,
   listMarkets,
   toProblem,
-} from '../../insurance/published/operations.ts';
-import { readFrom } from '../../insurance/published/read-source.ts';
-import { Reader } from '../../insurance/published/reader.ts';
-import { searchDrugs } from '../../insurance/published/search-drugs.ts';
+} from '../../quotes/published/operations.ts';
+import { readFrom } from '../../quotes/published/read-source.ts';
+import { Reader } from '../../quotes/published/reader.ts';
+import { searchDrugs } from '../../quotes/published/search-drugs.ts';
 import { copyJson } from '../../src/lib/json/copy.ts';
 import type { components, operations } from '../../src/routes/generated/types.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import example from '../../test/fixtures/plan.json';
+import example from '../../examples/plan.json';
 import { planDocuments } from './documents.ts';
 
 const numbers = (count: number) => Array.from({ length: count }, (_, index) => index + 1);

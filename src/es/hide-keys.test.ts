@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import sample from '../../test/fixtures/plan.json' with { type: 'json' };
+import sample from '../../examples/plan.json' with { type: 'json' };
 import { qualify, toDocumentId, toId } from '../keys.ts';
 import { planDocuments } from './documents.ts';
 import { withIds, withoutKeys } from './hide-keys.ts';

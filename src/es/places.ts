@@ -1,5 +1,5 @@
 /**
- * Where a plan is sold. The index has no rates: `insurance/markets/` calculates with those. Quotes also read an
+ * Where a plan is sold. The index has no rates: `quotes/markets/` calculates with those. Quotes also read an
  * index that is waiting for its rebuild. Such an index may have one nested document for each rating area, and ZIP codes
  * after a county's slash (see `placesMapping`), so the queries here work on that form, too.
  */

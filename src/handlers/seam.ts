@@ -1,9 +1,9 @@
 /**
- * The interface through which the service calls the insurance features in `insurance/`, such as quotes.
- * `insurance/handlers/` implements it, and `src/roles/api.ts` passes it in. Not all insurance code is behind it: the
+ * The interface through which the service calls the insurance features in `quotes/`, such as quotes.
+ * `quotes/handlers/` implements it, and `src/roles/api.ts` passes it in. Not all insurance code is behind it: the
  * service itself parses shoppers' search phrases, and stores markets and drug lists.
  */
-import type { FindCounties } from '../es/reading/places.ts';
+import type { FindCounties } from '../es/phrases/places.ts';
 import type { MarketMove, Plan } from '../plan/types.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
 import type { Follower } from '../store/cache/follower.ts';

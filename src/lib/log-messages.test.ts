@@ -32,7 +32,7 @@ function findMessages(text: string): string[] {
 }
 
 test('docs/reference/metrics.md explains every warning and error', () => {
-  const files = [...new Bun.Glob('{src,insurance,web}/**/*.ts').scanSync('.')].filter(
+  const files = [...new Bun.Glob('{src,files,quotes,web}/**/*.ts').scanSync('.')].filter(
     (file) => !/test|generated/.test(file),
   );
   const texts = files.map((file) => readFileSync(file, 'utf8')).filter((text) => /logger[[.]/.test(text));

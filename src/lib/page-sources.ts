@@ -9,17 +9,16 @@ import { join, sep } from 'node:path';
 export const hashName = 'hash.json';
 
 const patterns = [
-  '{src,insurance,web}/**/*.{ts,tsx,js,json,css,po}',
+  '{src,files,quotes,web}/**/*.{ts,tsx,js,json,css,po}',
   'packages/planbase-client/*.ts',
   'packages/planbase-client/generated/*.ts',
   'examples/*.{csv,json}',
-  'test/fixtures/{plan,seed-queries}.json',
 ];
 
 const unused = [
   /\.(test|test-d|fixture)\.ts$/,
   /^src\/(consumers|handlers|maintenance|roles|store)\//,
-  /^(insurance\/handlers|web\/generated)\//,
+  /^(quotes\/(cli|handlers)|web\/generated)\//,
   /^packages\/planbase-client\/(build|write-types)\.ts$/,
 ];
 

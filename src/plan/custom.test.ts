@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
 import { countRemovedCustom } from './custom.ts';
 import { findDifference } from './document/difference.ts';
 import { replaceIds } from './document/replace-ids.ts';

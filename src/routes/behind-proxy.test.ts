@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'bun:test';
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
 import type { Handlers } from './generated/handlers.ts';
 import { createServer } from './server.ts';
 import { servingOptions } from './serving.fixture.ts';

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'bun:test';
 import { connect, type Socket } from 'node:net';
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
 import { until } from '../../test/support/until.ts';
 import type { Authenticate } from '../auth/principal.ts';
 import { createRequestLimits } from './body-limits.ts';

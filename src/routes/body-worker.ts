@@ -1,7 +1,7 @@
 /** The worker thread of `BodyScreen`. It validates each body, and answers why it is refused, or null if it is valid. */
 import { parentPort } from 'node:worker_threads';
-import { addRemedies } from '../handlers/search/remedies.ts';
-import { respellBody } from '../handlers/search/spellings.ts';
+import { addRemedies } from '../handlers/compiler/remedies.ts';
+import { respellBody } from '../handlers/compiler/spellings.ts';
 import { judgeBody } from './body-verdict.ts';
 import * as checks from './generated/validators.js';
 

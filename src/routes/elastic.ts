@@ -1,6 +1,6 @@
 /** How the protocol differs below `/v1/elastic`, where Elasticsearch's own clients are the callers. */
-import { toElasticError } from '../handlers/plan-search/elastic-error.ts';
-import { countSearches } from '../handlers/plan-search/search-lines.ts';
+import { toElasticError } from '../handlers/elastic/elastic-error.ts';
+import { countSearches } from '../handlers/elastic/search-lines.ts';
 import { withValidHost } from '../lib/request-url.ts';
 import { HttpProblemError } from './answer.ts';
 import { judgeBody } from './body-verdict.ts';

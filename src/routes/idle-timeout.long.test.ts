@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'bun:test';
 import { connect, type Socket } from 'node:net';
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
 import { Json } from './answer.ts';
 import type { Handlers } from './generated/handlers.ts';
 import { createServer } from './server.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
 import { readLine } from '../handlers/imports/read-line.ts';
 import type { Handlers } from './generated/handlers.ts';
 import { createServer } from './server.ts';

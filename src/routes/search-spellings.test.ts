@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { respellBody } from '../handlers/search/spellings.ts';
+import { respellBody } from '../handlers/compiler/spellings.ts';
 import { judgeBody } from './body-verdict.ts';
 import { checkSearchRequest } from './generated/validators.js';
 

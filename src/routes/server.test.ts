@@ -1,6 +1,6 @@
 import { afterAll, beforeEach, describe, expect, test } from 'bun:test';
 import { connect } from 'node:net';
-import plan from '../../test/fixtures/plan.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
 import { Failure } from '../lib/failure.ts';
 import { Json, problem } from './answer.ts';
 import type { Handlers, Requests } from './generated/handlers.ts';

@@ -2,10 +2,10 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { readUndoEffect } from '../../insurance/plan-files/change-sets/credits.ts';
-import { Undo } from '../../insurance/plan-files/change-sets/undo.ts';
+import { listWrites } from '../../files/change-sets/history.ts';
+import { readUndoEffect } from '../../files/plans/change-sets/credits.ts';
+import { Undo } from '../../files/plans/change-sets/undo.ts';
 import { connect } from '../../packages/planbase-client/index.ts';
-import { listWrites } from '../../src/client/change-sets/history.ts';
 import { type } from '../../web/admin/sheet/sheet.fixture.ts';
 import { toSaveWrites } from '../../web/admin/sheet/writes.ts';
 import { FilesApi } from '../../web/ui/worker/api.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { rxTerms, toDrugsJson } from '../../cli/drugs/drugs-json.fixture.ts';
-import { writeMarket } from '../../insurance/plan-files/cms/market.fixture.ts';
-import { makeLists } from '../../insurance/rules/drugs/drugs.fixture.ts';
+import { writeMarket } from '../../files/plans/cms/market.fixture.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { rxTerms, toDrugsJson } from '../../quotes/cli/drugs/drugs-json.fixture.ts';
+import { makeLists } from '../../quotes/rules/drugs/drugs.fixture.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { makeVariants, setLimits } from '../../insurance/rules/checks/variants.fixture.ts';
+import { makeVariants, setLimits } from '../../files/checks/variants.fixture.ts';
 import { authorize, call } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { counties } from '../../insurance/places/counties.ts';
 import { logFile } from '../../local/supervisor/log-file.ts';
+import { counties } from '../../src/plan/places/counties.ts';
 import { authorize, call, instance, until } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { createPlans } from '../support/searchable.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { readStated } from '../../insurance/plan-files/convert.fixture.ts';
-import { decide } from '../../insurance/plan-files/decide.ts';
+import { readStated } from '../../files/plans/convert.fixture.ts';
+import { decide } from '../../files/plans/decide.ts';
 import { FilesApi, SinglePlans } from '../../web/ui/worker/api.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';

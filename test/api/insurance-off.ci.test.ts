@@ -1,10 +1,10 @@
 /** An API with `INSURANCE=off`, beside the instance's own on the same store. */
 import { afterAll, expect, test } from 'bun:test';
-import { exampleDrugNames } from '../../cli/examples/drugs.ts';
-import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
 import { withToken } from '../../cli/sign-in/me.ts';
 import { hasInsurance } from '../../cli/up/has-insurance.ts';
 import { verifyInstallation } from '../../cli/verify/verify-installation.ts';
+import { exampleDrugNames } from '../../quotes/cli/examples/drugs.ts';
+import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { startApi } from '../support/role.ts';
 import { openOrg, patch, put, remove } from '../support/transactions.ts';
@@ -111,11 +111,9 @@ test('a write still drops a text that reads as another price', async () => {
 });
 
 // Last, because it ends the process.
-test('with INSURANCE=off, the API loads only the insurance rules that writes need', async () => {
+test('with INSURANCE=off, the API loads no rules of quotes', async () => {
   await role.stop();
   const modules = role.log().find(({ msg }) => msg === 'modules')['modules'] as string[];
-  const folders = modules.flatMap((path) => /(?<=^insurance\/)(?!handlers\/).+(?=\/)/.exec(path) ?? []);
-  expect(new Set(folders)).toEqual(
-    new Set(['rules', 'rules/care', 'rules/document', 'rules/drugs', 'rules/rating']),
-  );
+  expect(modules).toContain('quotes/handlers/off.ts');
+  expect(modules.filter((path) => !/^(src|quotes\/handlers)\//.test(path))).toEqual([]);
 });

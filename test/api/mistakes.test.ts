@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from 'bun:test';
-import { Undo } from '../../insurance/plan-files/change-sets/undo.ts';
-import { listWrites } from '../../src/client/change-sets/history.ts';
+import { listWrites } from '../../files/change-sets/history.ts';
+import { Undo } from '../../files/plans/change-sets/undo.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { findUnprecedentedMistakes } from '../../src/handlers/new-mistakes.ts';
 import { toDocument } from '../../src/handlers/plan-document.ts';

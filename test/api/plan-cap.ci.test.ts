@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { Undo } from '../../insurance/plan-files/change-sets/undo.ts';
-import { listWrites } from '../../src/client/change-sets/history.ts';
+import { listWrites } from '../../files/change-sets/history.ts';
+import { Undo } from '../../files/plans/change-sets/undo.ts';
 import { call } from '../support/planbase.ts';
 import { startApi } from '../support/role.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';

@@ -1,8 +1,8 @@
 /** No write stores a benefit's `text` that reads as another price than its fields, but an undo brings one back. */
 import { expect, test } from 'bun:test';
-import { Undo } from '../../insurance/plan-files/change-sets/undo.ts';
-import { listWrites } from '../../src/client/change-sets/history.ts';
-import { newUndoId } from '../../src/client/change-sets/names.ts';
+import { listWrites } from '../../files/change-sets/history.ts';
+import { newUndoId } from '../../files/change-sets/names.ts';
+import { Undo } from '../../files/plans/change-sets/undo.ts';
 import { importAll, shortAnswer } from '../support/imports.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';

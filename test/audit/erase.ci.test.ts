@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { readGapWarning } from '../../src/client/change-sets/describe.ts';
+import { readGapWarning } from '../../files/change-sets/describe.ts';
 import { trim } from '../../src/store/indexing/changes.ts';
 import { startPlanbase } from '../support/own-planbase.ts';
 import { call } from '../support/planbase.ts';

@@ -1,7 +1,7 @@
 /** The main jobs in each browser engine. Chromium comes first, and the others must show what it shows. */
 import { expect, setDefaultTimeout, test } from 'bun:test';
-import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
 import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
+import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { publish, org as publisher } from '../published/support.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { onFailure } from '../support/on-failure.ts';

@@ -1,8 +1,8 @@
 /** What docs/store/eight-queries.md says about Kibana, if the sample plan and somebody's own have the same IDs. */
 import { expect, test } from 'bun:test';
+import sample from '../../examples/plan.json' with { type: 'json' };
+import seedQueries from '../../examples/seed-queries.json' with { type: 'json' };
 import { connect } from '../../packages/planbase-client/index.ts';
-import sample from '../fixtures/plan.json' with { type: 'json' };
-import seedQueries from '../fixtures/seed-queries.json' with { type: 'json' };
 import { readEnd } from '../support/command.ts';
 import { api, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';

@@ -12,7 +12,7 @@ const auth = await token();
 const { certificate, key } = makeCertificates();
 const folder = makeFolder();
 const [plan, queries] = [join(folder, 'plan.json'), join(folder, 'queries.txt')];
-await Bun.write(plan, Bun.file('test/fixtures/plan.json'));
+await Bun.write(plan, Bun.file('examples/plan.json'));
 await Bun.write(queries, 'GET /v1/plans\n');
 
 function serve(fetch, tls?): string {

@@ -1,7 +1,7 @@
 /** Runs compose.yaml in the root of a clone, and looks at it from its published ports. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import sample from '../fixtures/plan.json' with { type: 'json' };
+import sample from '../../examples/plan.json' with { type: 'json' };
 import { until } from '../support/until.ts';
 import type { Engine } from './engine.ts';
 import { variables } from './stack.ts';

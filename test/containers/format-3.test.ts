@@ -3,6 +3,7 @@
  * are each version's own, but the other compose files are today's, because the stand-ins for the engines depend on them.
  */
 import { afterAll, expect, test } from 'bun:test';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readBlock } from '../support/manual.ts';
 import { until } from '../support/until.ts';
@@ -24,9 +25,10 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
     site.shell(read(heading, words).trimEnd() + end);
   const versioned = [...imageSources, 'compose/redis', 'compose/redis-replicas.yml'];
   const sources = versioned.join(' ');
+  const current = versioned.filter((path) => existsSync(path)).join(' ');
   const checkOut = (version: string) =>
     site.shell(`cd ..; rm -rf ${sources}; cp -a /versions/${version}/. .`);
-  await site.shell(`mkdir -p /versions/old /versions/new; cd ..; cp -a --parents ${sources} /versions/new`);
+  await site.shell(`mkdir -p /versions/old /versions/new; cd ..; cp -a --parents ${current} /versions/new`);
   await unpack(lastOfFormat3, join(engine.root, 'versions/old'), versioned);
 
   async function createPlan(): Promise<string> {

@@ -32,7 +32,7 @@ function readSource(): Source {
   const unnamed: string[] = [];
   for (const file of program.getSourceFiles()) {
     const path = relative(root, file.fileName);
-    if (!/^(src|insurance)\//.test(path) || path.includes('.test')) continue;
+    if (!/^(src|quotes)\//.test(path) || path.includes('.test')) continue;
     const place = (node: ts.Node) =>
       `${path}:${file.getLineAndCharacterOfPosition(node.getStart()).line + 1}`;
     const calls = findCalls(checker, file);
@@ -86,7 +86,7 @@ function isInStep({ inStep, by }: Call, all: readonly Call[]): boolean {
 function createProgram(): ts.Program {
   const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
   const { options, fileNames } = ts.parseJsonConfigFileContent(
-    { ...config, include: ['src', 'insurance'] },
+    { ...config, include: ['src', 'quotes/handlers', 'quotes/markets'] },
     ts.sys,
     root,
   );

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'bun:test';
+import sample from '../../examples/plan.json' with { type: 'json' };
+import seedQueries from '../../examples/seed-queries.json' with { type: 'json' };
 import { startBrowser } from '../docs/browser.ts';
-import sample from '../fixtures/plan.json' with { type: 'json' };
-import seedQueries from '../fixtures/seed-queries.json' with { type: 'json' };
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';
 import { openFromQuotes, signIn } from './page.ts';

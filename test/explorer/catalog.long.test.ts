@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { packRows } from '../../insurance/sheets/workbook.fixture.ts';
+import { packRows } from '../../files/sheets/workbook.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { api, token, until } from '../support/planbase.ts';

@@ -1,7 +1,7 @@
 /** What shoppers must achieve without help, on a phone and in a market of real size. */
 import { afterAll, describe, expect, test } from 'bun:test';
 import type { Locator } from 'playwright-core';
-import { serveFolder } from '../../cli/publish/serve.ts';
+import { serveFolder } from '../../quotes/cli/publish/serve.ts';
 import { texts } from '../../web/messages/catalog.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeFolder } from '../support/at-end.ts';

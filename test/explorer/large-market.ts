@@ -1,11 +1,12 @@
 /** A market of the size of Houston's, with names as long as real ones. The example market is too small to judge a page. */
+
+import { mapEach } from '../../local/api.ts';
 import {
   exampleState,
   exampleYears,
   listBenchmarkPlans,
   makeExampleMarket,
-} from '../../cli/examples/market.ts';
-import { mapEach } from '../../local/api.ts';
+} from '../../quotes/cli/examples/market.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import { atEnd } from '../support/at-end.ts';
 import { call, token } from '../support/planbase.ts';

@@ -1,7 +1,7 @@
 /** The filters of Plans, and downloads of what they list. Each test continues with the plans of the previous one. */
 import { expect, test } from 'bun:test';
 import { strFromU8, unzipSync } from 'fflate';
-import { makeVariants } from '../../insurance/rules/checks/variants.fixture.ts';
+import { makeVariants } from '../../files/checks/variants.fixture.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { openDesk, press, untilHeading } from './editor-desk.ts';
 

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'bun:test';
 import { strFromU8, unzipSync } from 'fflate';
-import { toCsv } from '../../insurance/sheets/csv.ts';
+import { toCsv } from '../../files/sheets/csv.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { api, call, token, until } from '../support/planbase.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
 import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
-import { textOf } from '../../insurance/sheets/row.ts';
-import { openTables } from '../../insurance/sheets/table.ts';
+import { textOf } from '../../files/sheets/row.ts';
+import { openTables } from '../../files/sheets/table.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';

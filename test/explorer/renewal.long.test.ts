@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'bun:test';
-import { makeExampleMarket } from '../../cli/examples/market.ts';
 import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
+import { makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'bun:test';
-import { convertCatalog } from '../../insurance/plan-files/catalog/catalog.fixture.ts';
+import { convertCatalog } from '../../files/plans/catalog/catalog.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { api, token } from '../support/planbase.ts';

@@ -3,7 +3,7 @@
  * predicts what each page must show and report, and what must be stored in every variant.
  */
 import { afterAll, expect, test } from 'bun:test';
-import { makeVariants } from '../../insurance/rules/checks/variants.fixture.ts';
+import { makeVariants } from '../../files/checks/variants.fixture.ts';
 import { makeRandom } from '../../workshop/chaos/random.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { api, token } from '../support/planbase.ts';

@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'bun:test';
 import type { Page } from 'playwright-core';
 import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
+import sample from '../../examples/plan.json' with { type: 'json' };
+import seedQueries from '../../examples/seed-queries.json' with { type: 'json' };
 import { startBrowser } from '../docs/browser.ts';
-import sample from '../fixtures/plan.json' with { type: 'json' };
-import seedQueries from '../fixtures/seed-queries.json' with { type: 'json' };
 import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
 import { until } from '../support/until.ts';

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'bun:test';
 import { join } from 'node:path';
 import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
-import { serveFolder } from '../../cli/publish/serve.ts';
+import { serveFolder } from '../../quotes/cli/publish/serve.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView } from '../support/good-view.ts';

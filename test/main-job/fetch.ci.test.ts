@@ -1,14 +1,11 @@
 import { afterAll, expect, test } from 'bun:test';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
-import { rxTerms, toDrugsJson } from '../../cli/drugs/drugs-json.fixture.ts';
 import { writeExampleMarket } from '../../cli/examples.ts';
-import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
-import {
-  type ExchangeMarket,
-  makeExchangeTables,
-} from '../../insurance/plan-files/cms/state-exchanges.fixture.ts';
+import { type ExchangeMarket, makeExchangeTables } from '../../files/plans/cms/state-exchanges.fixture.ts';
 import { mapEach, readList } from '../../local/api.ts';
+import { rxTerms, toDrugsJson } from '../../quotes/cli/drugs/drugs-json.fixture.ts';
+import { FileServer } from '../../quotes/cli/fetch/file-server.fixture.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, call, instance, token } from '../support/planbase.ts';

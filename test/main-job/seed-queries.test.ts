@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'bun:test';
-import plan from '../fixtures/plan.json' with { type: 'json' };
-import seedQueries from '../fixtures/seed-queries.json' with { type: 'json' };
+import plan from '../../examples/plan.json' with { type: 'json' };
+import seedQueries from '../../examples/seed-queries.json' with { type: 'json' };
 import { readEnd } from '../support/command.ts';
 import { call, untilSearchable } from '../support/planbase.ts';
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { listChangeSets } from '../../src/client/change-sets/history.ts';
-import { readUndone, toListed } from '../../src/client/change-sets/undone.ts';
+import { listChangeSets } from '../../files/change-sets/history.ts';
+import { readUndone, toListed } from '../../files/change-sets/undone.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { readManifest, writeManifest } from '../../src/maintenance/backup/folder.ts';
 import { checkLosses } from '../../src/maintenance/doctor/check-losses.ts';

@@ -120,9 +120,9 @@ describe.each([
     const examples = await planbase('console', '--examples');
     expect(examples.output.match(/[1-9]\d* found/g)).toHaveLength(8);
 
-    expect(
-      await planbase('import', '--replace', 'node_modules/planbase/test/fixtures/plan.json'),
-    ).toMatchObject({ code: 0 });
+    expect(await planbase('import', '--replace', 'node_modules/planbase/examples/plan.json')).toMatchObject({
+      code: 0,
+    });
 
     expect((await planbase('backup', 'backup')).code).toBe(0);
     expect((await planbase('down', '--purge')).code).toBe(0);

@@ -4,7 +4,7 @@ import { expect, test } from 'bun:test';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { law } from '../../insurance/rules/subsidy/law.ts';
+import { law } from '../../quotes/rules/subsidy/law.ts';
 import { root } from '../../src/lib/terminal/program.ts';
 import { startCms } from '../published/cms-site.ts';
 import { makeFolder } from '../support/at-end.ts';

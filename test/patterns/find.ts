@@ -1,4 +1,4 @@
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { Glob } from 'bun';
 import ts from 'typescript';
 
@@ -18,18 +18,17 @@ interface FoundPatterns {
 
 const folder = join(import.meta.dir, '../..');
 
-/** Returns every regular expression in `src` and `insurance`, including patterns of the contract in generated code, but no tests. */
+/** Returns every regular expression in `src`, `files`, and `quotes`, including patterns of the contract in generated code, but no tests. */
 export async function findPatterns(): Promise<FoundPatterns> {
   const patterns: FoundPattern[] = [];
   const dynamic: string[] = [];
-  for await (const file of new Glob('{src,insurance}/**/*.{ts,js}').scan({ cwd: folder, absolute: true })) {
+  for await (const file of new Glob('{src,files,quotes}/**/*.{ts,js}').scan({ cwd: folder })) {
     // In clients, a slow expression would stop only whoever has typed the text or opened the file.
-    if (/\.(?:test|fixture|test-d|d)\.ts$|\/(?:sheets|plan-files|people-files)\//.test(file)) continue;
-    const text = await Bun.file(file).text();
-    const found = findPatternsIn(
-      ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true),
-      relative(folder, file),
-    );
+    if (/^(?:files\/(?:sheets|plans|columns)|quotes\/(?:cli|web|comparison|people-files))\//.test(file))
+      continue;
+    if (/\.(?:test|fixture|test-d|d)\.ts$/.test(file)) continue;
+    const text = await Bun.file(join(folder, file)).text();
+    const found = findPatternsIn(ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true), file);
     patterns.push(...found.patterns);
     dynamic.push(...found.dynamic);
   }

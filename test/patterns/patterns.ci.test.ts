@@ -2,7 +2,7 @@ import { describe, expect, test } from 'bun:test';
 // The checker in plain JavaScript. The main entry of the package would start a worker or another program.
 import { checkSync } from 'recheck/lib/browser.js';
 import ts from 'typescript';
-import { quantity } from '../../insurance/rules/drugs/strength.ts';
+import { quantity } from '../../quotes/rules/drugs/strength.ts';
 import { certainThousandsComma } from '../../src/es/commas.ts';
 import { expectLinearTime } from '../support/linear-time.ts';
 import { type FoundPattern, findPatterns, findPatternsIn } from './find.ts';
@@ -46,7 +46,7 @@ function* worstCases(source: string): Generator<string> {
   }
 }
 
-const composed = { source: quantity.source, flags: quantity.flags, at: 'insurance/rules/drugs/strength.ts' };
+const composed = { source: quantity.source, flags: quantity.flags, at: 'quotes/rules/drugs/strength.ts' };
 const comma = { source: certainThousandsComma.source, flags: '', at: 'src/es/commas.ts' };
 const distinct = new Map([...patterns, composed, comma].map((one) => [`/${one.source}/${one.flags}`, one]));
 
@@ -72,11 +72,11 @@ describe('every regular expression takes linear time', () => {
       `${composed.at} in no function`,
       `${comma.at} in no function`,
       // It refuses a pattern with unbounded repetition.
-      'src/es/reading/phrase.ts in compile',
+      'src/es/phrases/phrase.ts in compile',
       // It takes only the contract's patterns, which the validators have, too.
-      'src/handlers/search/impossible-values.ts in allows',
+      'src/handlers/compiler/impossible-values.ts in allows',
       // The validator of the compiler's input has the same pattern.
-      'src/handlers/search/resolve-path.ts in no function',
+      'src/handlers/compiler/resolve-path.ts in no function',
       'src/routes/generated/validators.js in regex',
     ]);
   });

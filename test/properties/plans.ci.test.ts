@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Answer, call } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { canonical } from '../../src/lib/json/canonical.ts';
 import { compareHistory, type Recorded } from '../../workshop/journal/history.ts';
 import { readStored } from '../../workshop/journal/plans.ts';

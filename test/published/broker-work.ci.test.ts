@@ -1,7 +1,7 @@
 /** A broker's work is not lost, and doubts are asked, in a published folder. Each test has a tab of its own. */
 import { expect, test } from 'bun:test';
 import type { Page } from 'playwright-core';
-import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
+import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { openPage } from './open-page.ts';

@@ -1,7 +1,7 @@
 /** A broker's views, in a published folder. Each test continues on the page of the previous one. */
 import { expect, test } from 'bun:test';
-import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { openPage } from './open-page.ts';

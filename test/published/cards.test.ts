@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { makeExampleMarket } from '../../cli/examples/market.ts';
-import { PublishedMarkets } from '../../insurance/published/markets.ts';
-import { toPlanCard } from '../../insurance/rules/rating/rate-card.ts';
+import { makeExampleMarket } from '../../quotes/cli/examples/market.ts';
+import { PublishedMarkets } from '../../quotes/published/markets.ts';
+import { toPlanCard } from '../../src/plan/rating/rate-card.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { counties, makePlan, org, publish } from './support.ts';
 

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
-import { rxTerms, toDrugsJson } from '../../cli/drugs/drugs-json.fixture.ts';
-import { nameArchive } from '../../cli/fetch/exchanges.ts';
-import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { rxTerms, toDrugsJson } from '../../quotes/cli/drugs/drugs-json.fixture.ts';
+import { nameArchive } from '../../quotes/cli/fetch/exchanges.ts';
+import { FileServer } from '../../quotes/cli/fetch/file-server.fixture.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { toDayVariables } from '../support/usual-day.ts';

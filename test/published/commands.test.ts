@@ -2,10 +2,10 @@
 import { expect, test } from 'bun:test';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fetchPlans } from '../../cli/commands/fetch.ts';
-import { publish } from '../../cli/commands/publish.ts';
-import { update } from '../../cli/commands/update.ts';
-import { openSite } from '../../cli/publish/site.ts';
+import { fetchPlans } from '../../quotes/cli/commands/fetch.ts';
+import { publish } from '../../quotes/cli/commands/publish.ts';
+import { update } from '../../quotes/cli/commands/update.ts';
+import { openSite } from '../../quotes/cli/publish/site.ts';
 import { testPageVariable } from '../../src/lib/read-page.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { runInProcess, saying } from '../support/command-in-process.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'bun:test';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { exampleDrugNames, makeExampleLists } from '../../cli/examples/drugs.ts';
-import { addExamples } from '../../cli/publish/from-examples.ts';
-import { openSite } from '../../cli/publish/site.ts';
-import { openFolder } from '../../insurance/published/folder.ts';
-import { readFrom } from '../../insurance/published/read-source.ts';
+import { exampleDrugNames, makeExampleLists } from '../../quotes/cli/examples/drugs.ts';
+import { addExamples } from '../../quotes/cli/publish/from-examples.ts';
+import { openSite } from '../../quotes/cli/publish/site.ts';
+import { openFolder } from '../../quotes/published/folder.ts';
+import { readFrom } from '../../quotes/published/read-source.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { counties, makePlan, readAll, toEdition } from './support.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { openSite } from '../../cli/publish/site.ts';
-import sample from '../fixtures/plan.json' with { type: 'json' };
+import sample from '../../examples/plan.json' with { type: 'json' };
+import { openSite } from '../../quotes/cli/publish/site.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { everyKind as custom } from '../support/custom.ts';
 import { makePlan, readAll, toEdition } from './support.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'bun:test';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openSite } from '../../cli/publish/site.ts';
+import { openSite } from '../../quotes/cli/publish/site.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { openPage } from './open-page.ts';

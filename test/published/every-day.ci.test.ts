@@ -4,22 +4,22 @@
  */
 
 import { afterAll, expect, test } from 'bun:test';
-import { quoteAsAdvised } from '../../cli/quote/advise.ts';
-import { describeQuote } from '../../cli/quote/print.ts';
-import { describeClient } from '../../insurance/people-files/book/groups.ts';
-import { renewBook } from '../../insurance/people-files/book/renew-book.ts';
+import { quoteAsAdvised } from '../../quotes/cli/quote/advise.ts';
+import { describeQuote } from '../../quotes/cli/quote/print.ts';
+import { describeClient } from '../../quotes/people-files/book/groups.ts';
+import { renewBook } from '../../quotes/people-files/book/renew-book.ts';
 import {
   makeRenewalMarkets,
   plan,
   quoteRenewal,
   toTestId,
-} from '../../insurance/rules/renewal/renewal.fixture.ts';
+} from '../../quotes/rules/renewal/renewal.fixture.ts';
+import { toHouseholdRequest } from '../../quotes/web/address/request.ts';
+import { toCase } from '../../quotes/web/broker/book/letter.ts';
+import { describeNextStep } from '../../quotes/web/broker/book/next-step.ts';
+import { askFromStart, readCalendar, toFirstDay } from '../../quotes/web/shop/finder/start-date.ts';
+import { describeDeadline } from '../../quotes/web/ui/deadline.ts';
 import { toQuery } from '../../web/address/query.ts';
-import { toHouseholdRequest } from '../../web/address/request.ts';
-import { toCase } from '../../web/broker/book/letter.ts';
-import { describeNextStep } from '../../web/broker/book/next-step.ts';
-import { askFromStart, readCalendar, toFirstDay } from '../../web/shop/finder/start-date.ts';
-import { describeDeadline } from '../../web/ui/deadline.ts';
 import { setDay } from '../support/day.ts';
 
 afterAll(() => setDay());

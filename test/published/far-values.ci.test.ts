@@ -2,12 +2,12 @@ import { beforeAll, expect, setDefaultTimeout, spyOn, test } from 'bun:test';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { Edition } from '../../cli/publish/edition.ts';
-import { addFiles } from '../../cli/publish/from-files.ts';
-import { openSite } from '../../cli/publish/site.ts';
-import { ageBands } from '../../insurance/rules/rating/premium.ts';
-import { toCsv } from '../../insurance/sheets/csv.ts';
+import { toCsv } from '../../files/sheets/csv.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { Edition } from '../../quotes/cli/publish/edition.ts';
+import { addFiles } from '../../quotes/cli/publish/from-files.ts';
+import { openSite } from '../../quotes/cli/publish/site.ts';
+import { ageBands } from '../../src/plan/rating/premium.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { org, readAll } from './support.ts';
 

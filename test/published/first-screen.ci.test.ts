@@ -1,6 +1,6 @@
 /** A phone draws the plans to start with before the rest of the list. Each test continues on the page of the previous one. */
 import { expect, test } from 'bun:test';
-import { listDeclarations } from '../../cli/examples/market.ts';
+import { listDeclarations } from '../../quotes/cli/examples/market.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { openPage } from './open-page.ts';
 import { makePlan, publish } from './support.ts';

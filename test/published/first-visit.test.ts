@@ -1,9 +1,9 @@
 /** A first visit needs few downloads, and begins them early. */
 import { expect, test } from 'bun:test';
-import { listStatesByFips } from '../../insurance/places/counties.ts';
-import { createPublishedApi } from '../../insurance/published/fetch.ts';
-import { prefetch } from '../../insurance/published/prefetch.ts';
-import { readFrom } from '../../insurance/published/read-source.ts';
+import { createPublishedApi } from '../../quotes/published/fetch.ts';
+import { prefetch } from '../../quotes/published/prefetch.ts';
+import { readFrom } from '../../quotes/published/read-source.ts';
+import { listStatesByFips } from '../../src/plan/places/counties.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { openPage } from './open-page.ts';
 import { counties, makePlan, publish, readAll } from './support.ts';

@@ -1,8 +1,8 @@
 /** "What if my income changes?" in a published folder. Each test continues on the page of the previous one. */
 import { expect, test } from 'bun:test';
-import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
-import { toDollars } from '../../insurance/rules/care/cost-sharing.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
+import { toDollars } from '../../src/plan/care/cost-sharing.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { openPage } from './open-page.ts';

@@ -2,12 +2,12 @@ import { expect, spyOn, test } from 'bun:test';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { Edition } from '../../cli/publish/edition.ts';
-import { addExamples, withdrawExamples } from '../../cli/publish/from-examples.ts';
-import { addFiles } from '../../cli/publish/from-files.ts';
-import { runPublish } from '../../cli/publish/run-publish.ts';
-import { openSite } from '../../cli/publish/site.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { Edition } from '../../quotes/cli/publish/edition.ts';
+import { addExamples, withdrawExamples } from '../../quotes/cli/publish/from-examples.ts';
+import { addFiles } from '../../quotes/cli/publish/from-files.ts';
+import { runPublish } from '../../quotes/cli/publish/run-publish.ts';
+import { openSite } from '../../quotes/cli/publish/site.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { org } from './support.ts';
 

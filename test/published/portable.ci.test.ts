@@ -75,10 +75,10 @@ for (const name of [
   'local',
   'packages',
   'src',
-  'insurance',
+  'files',
+  'quotes',
   'web',
   'compose',
-  'test/fixtures',
   'openapi.yaml',
   'package.json',
 ])

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'bun:test';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
+import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { startTestBrowser } from '../support/browser.ts';
 import { startStaticHost } from '../support/static-host.ts';

@@ -1,11 +1,11 @@
 /** Readers of a site that changes, on hosts that misbehave. */
 import { afterEach, describe, expect, setSystemTime, test } from 'bun:test';
-import { readAge } from '../../insurance/published/age.ts';
-import { Cache } from '../../insurance/published/cache.ts';
-import { createPublishedApi } from '../../insurance/published/fetch.ts';
-import { openFolder } from '../../insurance/published/folder.ts';
-import { PublishedMarkets } from '../../insurance/published/markets.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { readAge } from '../../quotes/published/age.ts';
+import { Cache } from '../../quotes/published/cache.ts';
+import { createPublishedApi } from '../../quotes/published/fetch.ts';
+import { openFolder } from '../../quotes/published/folder.ts';
+import { PublishedMarkets } from '../../quotes/published/markets.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { setDay } from '../support/day.ts';
 import { counties, makePlan, publish, readAll } from './support.ts';

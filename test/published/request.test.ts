@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { recordRequest } from '../../cli/fetch/request.ts';
-import { Edition } from '../../cli/publish/edition.ts';
-import { openSite } from '../../cli/publish/site.ts';
+import { recordRequest } from '../../quotes/cli/fetch/request.ts';
+import { Edition } from '../../quotes/cli/publish/edition.ts';
+import { openSite } from '../../quotes/cli/publish/site.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { makePlan } from './support.ts';
 

@@ -2,7 +2,7 @@
 
 import { afterAll, expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { addDays } from '../../insurance/rules/enrollment/days.ts';
+import { addDays } from '../../quotes/rules/enrollment/days.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { setDay } from '../support/day.ts';
 import { openPage } from './open-page.ts';

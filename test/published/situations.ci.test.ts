@@ -1,6 +1,6 @@
 /** A phone's first screen says what a household should do first. Each household is typed into the form. */
 import { describe, expect, test } from 'bun:test';
-import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
+import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { openPage, saveHousehold } from './open-page.ts';

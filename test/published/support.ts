@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { makeExampleMarket } from '../../cli/examples/market.ts';
-import { Edition } from '../../cli/publish/edition.ts';
-import { openSite } from '../../cli/publish/site.ts';
-import { openFolder } from '../../insurance/published/folder.ts';
-import { readFrom } from '../../insurance/published/read-source.ts';
+import { makeExampleMarket } from '../../quotes/cli/examples/market.ts';
+import { Edition } from '../../quotes/cli/publish/edition.ts';
+import { openSite } from '../../quotes/cli/publish/site.ts';
+import { openFolder } from '../../quotes/published/folder.ts';
+import { readFrom } from '../../quotes/published/read-source.ts';
 import { readEnd } from '../support/command.ts';
 
 export const org = 'example.com';

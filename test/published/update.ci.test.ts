@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { law } from '../../insurance/rules/subsidy/law.ts';
+import { law } from '../../quotes/rules/subsidy/law.ts';
 import { startCms } from './cms-site.ts';
 import { readRecorded, writeFiles } from './recorded.ts';
 import { makePlan, readAll } from './support.ts';

@@ -1,6 +1,6 @@
 /** The example market, made awkward in random ways, and random requests for it. */
 import fc from 'fast-check';
-import { exampleYears, listBenchmarkPlans, makeExampleMarket } from '../../cli/examples/market.ts';
+import { exampleYears, listBenchmarkPlans, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
 import { findKind } from '../../src/plan/kind.ts';
 
 const [harris, dallas, oklahoma] = ['48201', '48113', '40109'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { listPossible } from '../../src/handlers/search/possible-relations.ts';
+import { listPossible } from '../../src/handlers/compiler/possible-relations.ts';
 import { makeRandom } from '../../workshop/chaos/random.ts';
 import { call } from '../support/planbase.ts';
 import { createPlans } from '../support/searchable.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
-import { Compilation } from '../../src/handlers/search/compilation.ts';
-import { compileSearch } from '../../src/handlers/search/request.ts';
+import { Compilation } from '../../src/handlers/compiler/compilation.ts';
+import { compileSearch } from '../../src/handlers/compiler/request.ts';
 import { toId } from '../../src/keys.ts';
 import { makeRandom, type Random } from '../../workshop/chaos/random.ts';
 import { readDefinition, send } from '../support/indices.ts';

@@ -1,4 +1,4 @@
-import { counties } from '../../insurance/places/counties.ts';
+import { counties } from '../../src/plan/places/counties.ts';
 import { states } from '../../src/plan/states.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Random } from '../../workshop/chaos/random.ts';

@@ -1,8 +1,8 @@
 /** Every kind that `/v1/elastic` translates needs an example here, whose answer no other organization can change. */
 
 import { expect, test } from 'bun:test';
-import { translatedAggregations } from '../../src/handlers/plan-search/aggregations.ts';
-import { translatedClauses } from '../../src/handlers/plan-search/queries.ts';
+import { translatedAggregations } from '../../src/handlers/elastic/aggregations.ts';
+import { translatedClauses } from '../../src/handlers/elastic/queries.ts';
 import { openElastic } from '../plan-search/requests.ts';
 import { createPlans } from '../support/searchable.ts';
 import { makeOrg } from './own-org.ts';

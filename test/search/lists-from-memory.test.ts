@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { toCardTest } from '../../insurance/handlers/lists/card-filter.ts';
+import { toCardTest } from '../../quotes/handlers/lists/card-filter.ts';
 import { call } from '../support/planbase.ts';
 import { createPlans } from '../support/searchable.ts';
 import { makeOrg } from './own-org.ts';

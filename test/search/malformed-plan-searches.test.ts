@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { compilePlanSearch } from '../../src/handlers/plan-search/request.ts';
+import { compilePlanSearch } from '../../src/handlers/elastic/request.ts';
 import { makeRandom } from '../../workshop/chaos/random.ts';
 import { openCatalog } from './plain-index.ts';
 import { makeCatalogSearch } from './random-catalog.ts';

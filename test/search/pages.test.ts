@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
 import { decodeJwt } from 'jose';
-import { openCursor, sealCursor } from '../../src/handlers/search/cursors.ts';
+import { openCursor, sealCursor } from '../../src/handlers/compiler/cursors.ts';
 import { closeStore } from '../../src/store/connection.ts';
 import { readCursorKey } from '../../src/store/cursor-key.ts';
 import { failSearches } from '../support/elasticsearch-proxy.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'bun:test';
 import { findPlans } from '../../src/es/lists/plans.ts';
 import { searchDocuments } from '../../src/es/search-documents.ts';
-import { Compilation } from '../../src/handlers/search/compilation.ts';
-import { compileSearch } from '../../src/handlers/search/request.ts';
-import { toHit } from '../../src/handlers/search/results.ts';
+import { Compilation } from '../../src/handlers/compiler/compilation.ts';
+import { compileSearch } from '../../src/handlers/compiler/request.ts';
+import { toHit } from '../../src/handlers/compiler/results.ts';
 import { makeRandom } from '../../workshop/chaos/random.ts';
 import { seed } from '../support/seed.ts';
 import { openIndex, timeoutMs } from './open-index.ts';

@@ -1,7 +1,7 @@
 /** What the people of an organization do. */
-import { Edition } from '../../cli/publish/edition.ts';
-import { addStore } from '../../cli/publish/from-store.ts';
-import { listBenchmarkGroups } from '../../insurance/rules/rating/declaration.ts';
+import { Edition } from '../../quotes/cli/publish/edition.ts';
+import { addStore } from '../../quotes/cli/publish/from-store.ts';
+import { listBenchmarkGroups } from '../../src/plan/rating/declaration.ts';
 import { runInProcess } from '../support/command-in-process.ts';
 import { put, remove } from '../support/transactions.ts';
 import { importJson, importMarket } from './imports.ts';

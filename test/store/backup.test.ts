@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { names as drugNames, makeLists } from '../../insurance/rules/drugs/drugs.fixture.ts';
+import { names as drugNames, makeLists } from '../../quotes/rules/drugs/drugs.fixture.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { tree } from '../../src/es/generated/tree.ts';
 import {

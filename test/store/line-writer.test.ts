@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { writeRules } from '../../insurance/handlers/writes/rules.ts';
+import { writeRules } from '../../quotes/handlers/writes/rules.ts';
 import { type ImportOptions, LineWriter } from '../../src/handlers/imports/line-writer.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { planNumber } from '../support/plans.ts';

@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import fixture from '../fixtures/plan.json' with { type: 'json' };
+import fixture from '../../examples/plan.json' with { type: 'json' };
 import { seed } from './seed.ts';
 
 /** A plan of the contract. */

@@ -27,7 +27,7 @@ export const followedPages = [
   'docs/brokers/renew.md',
   'docs/brokers/employers.md',
   'docs/insurance/api.md',
-  'insurance/README.md',
+  'quotes/README.md',
   'packages/planbase-client/README.md',
   'packages/planbase-quotes/README.md',
 ];

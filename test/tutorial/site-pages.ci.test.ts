@@ -4,8 +4,8 @@ import { expect, test } from 'bun:test';
 import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { JSONC } from 'bun';
-import { toMoney } from '../../insurance/rules/care/cost-sharing.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { toMoney } from '../../src/plan/care/cost-sharing.ts';
 import { startCms } from '../published/cms-site.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { freePort } from '../support/redis.ts';
@@ -116,7 +116,7 @@ for (const [path, file] of [
   });
 }
 
-test.each(listPages('insurance/README.md'))('%s prints the quote that it shows', async (_, page) => {
+test.each(listPages('quotes/README.md'))('%s prints the quote that it shows', async (_, page) => {
   expect(listExamples(page)).toHaveLength(1);
   await follow(page);
 });

@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'bun:test';
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSaved } from '../../cli/census/review.ts';
-import { readCensus } from '../../insurance/people-files/census/read-census.ts';
-import { parseCustomHeader } from '../../insurance/plan-files/catalog/columns.ts';
-import { customTypeNames } from '../../insurance/plan-files/catalog/custom-cells.ts';
-import { parseMeaning, shares, terms } from '../../insurance/plan-files/catalog/meanings.ts';
-import { defaultHeader } from '../../insurance/plan-files/catalog/review-types.ts';
+import { readSaved } from '../../cli/import/review-columns.ts';
+import { parseCustomHeader } from '../../files/plans/catalog/columns.ts';
+import { customTypeNames } from '../../files/plans/catalog/custom-cells.ts';
+import { parseMeaning, shares, terms } from '../../files/plans/catalog/meanings.ts';
+import { defaultHeader } from '../../files/plans/catalog/review-types.ts';
+import { readCensus } from '../../quotes/people-files/census/read-census.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { catalogs, toPlansPath, toSavedPath, toSheetPath } from './columns.ts';

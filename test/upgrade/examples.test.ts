@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { isUnchanged, lacksMark } from '../../cli/examples/recognize.ts';
 import { listExamples } from '../../cli/examples.ts';
+import { isUnchanged, lacksMark } from '../../quotes/cli/examples/recognize.ts';
 import { instance, token } from '../support/planbase.ts';
 import { listSince } from './releases.ts';
 

@@ -2,11 +2,11 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { correctionsFormat } from '../../insurance/people-files/census/corrections.ts';
-import { folderFormat } from '../../insurance/published/format.ts';
+import { correctionsFormat } from '../../files/columns/corrections.ts';
+import { folderFormat } from '../../quotes/published/format.ts';
+import { startList, writeList } from '../../quotes/web/broker/clients/list.ts';
 import { storeFormat } from '../../src/format.ts';
 import { backupFormat } from '../../src/maintenance/backup/folder.ts';
-import { startList, writeList } from '../../web/broker/clients/list.ts';
 import { readRecorded, toRecordedPath } from '../published/recorded.ts';
 import { catalogs, columnsFolder, toPlansPath, toSavedPath } from './columns.ts';
 import { listImports } from './imports.ts';

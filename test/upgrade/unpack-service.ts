@@ -4,16 +4,17 @@ import { join, resolve } from 'node:path';
 /** A shallow clone lacks earlier commits. */
 export const isInClone = (commit: string) => Bun.spawnSync(['git', 'cat-file', '-e', commit]).success;
 
-/** Writes these files and folders of a commit to a folder. */
+/** Writes those of these files and folders that a commit has to a folder. */
 export async function unpack(commit: string, folder: string, paths: readonly string[]): Promise<void> {
-  const archive = Bun.spawn(['git', 'archive', commit, ...paths], { stdout: 'pipe' });
+  const present = paths.filter((path) => isInClone(`${commit}:${path}`));
+  const archive = Bun.spawn(['git', 'archive', commit, ...present], { stdout: 'pipe' });
   await Bun.spawn(['tar', '-x', '-C', folder], { stdin: archive.stdout }).exited;
 }
 
-/** What the image of a commit is built from. The API imports the last ones, or compares them with its built page. */
+/** What an image is built from. The last two folders are those of 1.7.2. */
 export const imageSources = [
-  ...['Dockerfile', 'package.json', 'openapi.yaml', 'tsconfig.json', 'bunfig.toml', 'src', 'cli', 'local'],
-  ...['insurance', 'web', 'packages', 'examples', 'test/fixtures'],
+  ...['Dockerfile', '.dockerignore', 'package.json', 'openapi.yaml', 'tsconfig.json', 'bunfig.toml'],
+  ...['src', 'files', 'quotes', 'cli', 'local', 'web', 'packages', 'examples', 'insurance', 'test/fixtures'],
 ];
 
 /** Writes what the processes of a commit need to a folder, with today's packages. */

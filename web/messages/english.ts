@@ -1,8 +1,9 @@
 /** English needs no catalog: a text of the page is its own ID, and the rules word their results in English. */
-import { toPrice } from '../../insurance/rules/care/cost-sharing.ts';
-import { namedServices } from '../../insurance/rules/care/service-words.ts';
-import { creditSource, warnIfYearIsOver } from '../../insurance/rules/quote/source.ts';
-import { writeLimit } from '../../insurance/sheets/cells.ts';
+
+import { writeLimit } from '../../files/sheets/cells.ts';
+import { toPrice } from '../../src/plan/care/cost-sharing.ts';
+import { namedServices } from '../../src/plan/care/service-words.ts';
+import { creditSource, warnIfYearIsOver } from '../../src/plan/rating/source.ts';
 import type { Note, Quote, Renewal, Subsidy } from '../../src/plan/types.ts';
 
 export type Values = Readonly<Record<string, string | number | undefined>>;

@@ -1,13 +1,13 @@
 /** `en.po` must say what the rules say, or translators would translate something else. */
 import { expect, test } from 'bun:test';
-import { noteEstimate } from '../../insurance/rules/expected/notes.ts';
-import { tableServices } from '../../insurance/rules/expected/services.ts';
-import { ask, makeMarket, makePlan } from '../../insurance/rules/market.fixture.ts';
-import { noteCounty, noteMarket } from '../../insurance/rules/quote/place-notes.ts';
-import { listNotes } from '../../insurance/rules/quote/quote-item.ts';
-import { listAssumptions } from '../../insurance/rules/quote/quote-notes.ts';
-import { noBenchmarkDetails, toSubsidy } from '../../insurance/rules/quote/quote-subsidy.ts';
-import { noteFictional } from '../../insurance/rules/rating/fictional.ts';
+import { noteEstimate } from '../../quotes/rules/expected/notes.ts';
+import { tableServices } from '../../quotes/rules/expected/services.ts';
+import { ask, makeMarket, makePlan } from '../../quotes/rules/market.fixture.ts';
+import { noteFictional } from '../../quotes/rules/quote/fictional.ts';
+import { noteCounty, noteMarket } from '../../quotes/rules/quote/place-notes.ts';
+import { listNotes } from '../../quotes/rules/quote/quote-item.ts';
+import { listAssumptions } from '../../quotes/rules/quote/quote-notes.ts';
+import { noBenchmarkDetails, toSubsidy } from '../../quotes/rules/quote/quote-subsidy.ts';
 import {
   describeRenewal,
   inYear,
@@ -15,9 +15,9 @@ import {
   noteHousehold,
   noteVariant,
   noteYear,
-} from '../../insurance/rules/renewal/renewal-notes.ts';
-import { findAssistance } from '../../insurance/rules/subsidy/assistance.ts';
-import { law } from '../../insurance/rules/subsidy/law.ts';
+} from '../../quotes/rules/renewal/renewal-notes.ts';
+import { findAssistance } from '../../quotes/rules/subsidy/assistance.ts';
+import { law } from '../../quotes/rules/subsidy/law.ts';
 import { englishPo, fromEnglishPo, spanish } from './catalog.fixture.ts';
 import { readEntries } from './catalog.ts';
 import { english } from './english.ts';

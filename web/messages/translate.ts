@@ -1,8 +1,8 @@
 /** Says everything from a catalog. Only those who read a translation download this script. */
 
-import { namedServices } from '../../insurance/rules/care/service-words.ts';
-import { isYearOver } from '../../insurance/rules/quote/source.ts';
 import { toLongDay } from '../../src/lib/days.ts';
+import { namedServices } from '../../src/plan/care/service-words.ts';
+import { isYearOver } from '../../src/plan/rating/source.ts';
 import type { PlanSource } from '../../src/plan/types.ts';
 import type { Words } from './english.ts';
 import type { Catalog } from './languages.ts';

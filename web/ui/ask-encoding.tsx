@@ -1,4 +1,4 @@
-import type { EncodingChoice } from '../../src/client/files/encoding-question.ts';
+import type { EncodingChoice } from '../../files/text/encoding-question.ts';
 
 const names: Readonly<Record<string, string>> = {
   'windows-1252': 'Windows-1252',

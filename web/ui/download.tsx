@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Sheet } from '../../insurance/sheets/sheet.ts';
+import type { Sheet } from '../../files/sheets/sheet.ts';
 import { toReason } from '../api.ts';
 import { t } from '../messages/language.ts';
 import { askWorker, saveFile } from './worker/ask.ts';

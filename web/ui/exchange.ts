@@ -1,5 +1,5 @@
 /** Where people enroll. */
-import { type Exchange, federalPhone, findOwnExchange } from '../../insurance/rules/enrollment/exchanges.ts';
+import { type Exchange, federalPhone, findOwnExchange } from '../../quotes/rules/enrollment/exchanges.ts';
 import { t } from '../messages/language.ts';
 
 /** A quote or a plan, or as much of one as is known. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { ChangeLine } from '../../insurance/rules/document/describe.ts';
+import type { ChangeLine } from '../../src/plan/rates/describe.ts';
 import type { Changes } from '../address/query.ts';
 import type { Loading } from '../api.ts';
 import { t } from '../messages/language.ts';

@@ -1,6 +1,6 @@
-import { makePlan } from '../../insurance/rules/document/make.ts';
-import { ageBands } from '../../insurance/rules/rating/premium.ts';
 import { type Api, call, mapEach } from '../../local/api.ts';
+import { makePlan } from '../../src/plan/rates/make.ts';
+import { ageBands } from '../../src/plan/rating/premium.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
 import { federal, listPlans, type State } from './federal-market.ts';
 import { measureDelay } from './harness/delay.ts';

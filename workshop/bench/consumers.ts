@@ -4,6 +4,7 @@
  */
 import { cpus } from 'node:os';
 import type { Redis } from 'ioredis';
+import { median } from '../../load/runner/statistics.ts';
 import { call } from '../../local/api.ts';
 import { count } from '../../src/lib/count.ts';
 import { table } from '../../src/lib/terminal/print.ts';
@@ -13,7 +14,6 @@ import { federal } from './federal-market.ts';
 import { compilersCpuUs, cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { startRole } from './harness/processes.ts';
 import { startSides } from './harness/sides.ts';
-import { median } from './harness/statistics.ts';
 import { pairTurns } from './harness/turns.ts';
 import { listNamedPlans } from './named-plans.ts';
 import { openRedis, untilProjected } from './plans.ts';

@@ -1,5 +1,6 @@
 /** What a new user does: `./dev up`, then `./dev import` with the whole country's files. */
 import type { Redis } from 'ioredis';
+import { quantile } from '../../load/runner/statistics.ts';
 import { type Api, call, read } from '../../local/api.ts';
 import { defaultTokenRequest } from '../../local/token.ts';
 import { delay } from '../../src/lib/delay.ts';
@@ -10,7 +11,6 @@ import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans } from './federal-market.ts';
 import { type CountyMarket, listAreas, untilRight } from './federal-quotes.ts';
 import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
-import { quantile } from './harness/statistics.ts';
 import { compareRepeatedImport } from './import-against.ts';
 import { type Measurement, makeFolder, runImport, startClock, toTable, waitForReplicas } from './imports.ts';
 import { createPlan, openRedis, searchableAfterMs, untilProjected } from './plans.ts';

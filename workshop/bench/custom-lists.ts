@@ -1,10 +1,11 @@
 /** What a list by custom fields costs beside one by a plan's usual fields. Each has a bound that no cache has seen. */
+
+import { median } from '../../load/runner/statistics.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench } from './bench.ts';
 import { openCatalog } from './elastic-catalog.ts';
 import { ownRoot, startRole } from './harness/processes.ts';
 import { toSide } from './harness/sides.ts';
-import { median } from './harness/statistics.ts';
 import { measureSlice, pickCopay } from './search-sides.ts';
 
 const plans = 4_000;

@@ -1,10 +1,10 @@
 import type { Redis } from 'ioredis';
+import { quantile } from '../../load/runner/statistics.ts';
 import { call } from '../../local/api.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { compilersCpuUs, cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { type Load, startLoad } from './harness/processes.ts';
-import { quantile } from './harness/statistics.ts';
 import { createPlan, createRequest, openRedis, searchableAfterMs, untilProjected } from './plans.ts';
 import { listOwn, measureRunning } from './running.ts';
 

@@ -1,6 +1,6 @@
 /** Made-up drug lists and names, with the sizes of real ones. The same each time. */
 import { join } from 'node:path';
-import { ListBuilder } from '../../insurance/rules/drugs/list-builder.ts';
+import { ListBuilder } from '../../quotes/rules/drugs/list-builder.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import type { DrugLists } from '../../src/plan/types.ts';
 import { federal, type StandardPlan } from './federal-market.ts';

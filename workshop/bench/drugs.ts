@@ -1,9 +1,10 @@
 import { join } from 'node:path';
-import { openFolder } from '../../insurance/published/folder.ts';
-import { PublishedMarkets } from '../../insurance/published/markets.ts';
-import { readFrom } from '../../insurance/published/read-source.ts';
-import { quoteHousehold } from '../../insurance/quoting/household.ts';
+import { median } from '../../load/runner/statistics.ts';
 import { call } from '../../local/api.ts';
+import { openFolder } from '../../quotes/published/folder.ts';
+import { PublishedMarkets } from '../../quotes/published/markets.ts';
+import { readFrom } from '../../quotes/published/read-source.ts';
+import { quoteHousehold } from '../../quotes/quoting/household.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 import type { Bench, Place } from './bench.ts';
@@ -11,7 +12,6 @@ import { drugsInList, makeSingleList, toRxcui, writeDrugsJson, writeRxTerms } fr
 import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans } from './federal-market.ts';
 import { startLoad } from './harness/processes.ts';
-import { median } from './harness/statistics.ts';
 import { type Measurement, makeFolder, runImport, startClock } from './imports.ts';
 import { openRedis, untilProjected } from './plans.ts';
 

@@ -1,5 +1,5 @@
 /** A made-up market with the size and shape of the CMS Public Use Files. The same plans each time. */
-import { counties } from '../../insurance/places/counties.ts';
+import { counties } from '../../src/plan/places/counties.ts';
 
 /** The size of the files for 2026, where each variant counts as a plan. */
 export const federal = { plans: 22_059, benefits: 66, planYear: 2026 } as const;

@@ -1,5 +1,5 @@
 import { basename, join } from 'node:path';
-import { listFileSets } from '../../cli/fetch/sources.ts';
+import { listFileSets } from '../../quotes/cli/fetch/sources.ts';
 import type { Bench, Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';

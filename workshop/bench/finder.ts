@@ -1,6 +1,7 @@
 /** The delays that shoppers and brokers meet, in one large county. */
 import { join } from 'node:path';
 import type { BrowserContext } from 'playwright-core';
+import { median } from '../../load/runner/statistics.ts';
 import { call } from '../../local/api.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Quote } from '../../src/plan/types.ts';
@@ -10,7 +11,6 @@ import { listHoustonPlans } from './federal-market.ts';
 import { serveGzipped } from './harness/hosts.ts';
 import { ownRoot, type Serving, startApi, startRole } from './harness/processes.ts';
 import { startSides } from './harness/sides.ts';
-import { median } from './harness/statistics.ts';
 import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
 import { fillStore, makeFolder, runDev } from './imports.ts';
 import { countFirstVisit, type FirstScreen, openResults, recordQuote, timeFirstVisit } from './phone.ts';

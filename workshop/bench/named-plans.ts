@@ -1,5 +1,5 @@
 /** The plans of `federal-market.ts` as they are stored, with names as long as real ones. */
-import { toServiceCode } from '../../insurance/rules/care/service-codes.ts';
+import { toServiceCode } from '../../src/plan/care/service-codes.ts';
 import { toObjectId } from '../../src/plan/id.ts';
 import { states } from '../../src/plan/states.ts';
 import type { Plan } from '../../src/plan/types.ts';

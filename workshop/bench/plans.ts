@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis';
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Api, call, read } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { Names } from '../../src/names.ts';
 import { type Plan, planNumber, unique } from '../../test/support/plans.ts';
 import type { Place } from './bench.ts';

@@ -1,8 +1,8 @@
+import { quantile } from '../../load/runner/statistics.ts';
 import { type Api, read } from '../../local/api.ts';
 import type { MarketPositions } from '../../src/plan/types.ts';
 import { federal } from './federal-market.ts';
 import { measureDelay } from './harness/delay.ts';
-import { quantile } from './harness/statistics.ts';
 
 const warmRounds = 9;
 

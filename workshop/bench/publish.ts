@@ -2,6 +2,7 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { median } from '../../load/runner/statistics.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
 import type { LoneBench, LonePlace } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
@@ -9,7 +10,6 @@ import { federal, listPlans, listTexasPlans } from './federal-market.ts';
 import { type CountyMarket, family, isRight, listAreas, shopper } from './federal-quotes.ts';
 import { measurePeakMiB } from './harness/memory.ts';
 import { ownRoot } from './harness/processes.ts';
-import { median } from './harness/statistics.ts';
 import { type Findings, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
 import { type Measurement, makeFolder, toTable } from './imports.ts';
 import { packLandscape } from './landscape-file.ts';

@@ -1,6 +1,7 @@
-import { assignCodes } from '../../insurance/rules/care/service-codes.ts';
+import { quantile } from '../../load/runner/statistics.ts';
 import { type Api, call } from '../../local/api.ts';
 import { table } from '../../src/lib/terminal/print.ts';
+import { assignCodes } from '../../src/plan/care/service-codes.ts';
 import { toObjectId } from '../../src/plan/id.ts';
 import type { Quote } from '../../src/plan/types.ts';
 import { residentMiB } from '../../test/support/memory.ts';
@@ -11,7 +12,6 @@ import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 import { family, toListKind, toQuoteKind } from './federal-quotes.ts';
 import type { RequestKind } from './harness/load.ts';
 import { startLoad } from './harness/processes.ts';
-import { quantile } from './harness/statistics.ts';
 import { makeFolder, measureImport, toTable, waitForReplicas } from './imports.ts';
 import { openRedis } from './plans.ts';
 import { measurePositions } from './position.ts';

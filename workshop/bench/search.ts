@@ -2,6 +2,8 @@
  * What a search costs as users run it: through the API, on three nodes, with a replica, and with bounds that no cache
  * has seen. Each commit searches an index that its own code has filled with the same plans.
  */
+
+import { median } from '../../load/runner/statistics.ts';
 import { addCopies, defaultCopies } from '../../src/es/copies.ts';
 import { inGroups } from '../../src/lib/groups.ts';
 import { table } from '../../src/lib/terminal/print.ts';
@@ -9,7 +11,6 @@ import type { Bench, Place } from './bench.ts';
 import { openOwnIndex, storeId, untilMerged } from './harness/own-index.ts';
 import { ownRoot, startApi } from './harness/processes.ts';
 import { toSide } from './harness/sides.ts';
-import { median } from './harness/statistics.ts';
 import { type Pair, pairTurns } from './harness/turns.ts';
 import { openRedis } from './plans.ts';
 import { type Catalog, catalogs, type Shape } from './search-catalogs.ts';

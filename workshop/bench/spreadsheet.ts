@@ -1,7 +1,7 @@
 /** A company's spreadsheet goes in, comes out with one row for each plan, and goes in again. */
 import { join } from 'node:path';
-import { maxRows } from '../../insurance/plan-files/catalog/limits.ts';
-import { toCsv } from '../../insurance/sheets/csv.ts';
+import { maxRows } from '../../files/plans/catalog/limits.ts';
+import { toCsv } from '../../files/sheets/csv.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { makeFolder, runDev, startClock } from './imports.ts';

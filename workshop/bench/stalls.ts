@@ -1,9 +1,9 @@
+import samplePlan from '../../examples/plan.json' with { type: 'json' };
+import { quantile } from '../../load/runner/statistics.ts';
 import { type Api, mapEach, read } from '../../local/api.ts';
 import { inGroups } from '../../src/lib/groups.ts';
-import samplePlan from '../../test/fixtures/plan.json' with { type: 'json' };
 import type { Bench } from './bench.ts';
 import { measureDelay } from './harness/delay.ts';
-import { quantile } from './harness/statistics.ts';
 
 const rounds = 7;
 const planYear = 2027;

@@ -1,6 +1,6 @@
 /** A night on which a company's export has not changed. */
 import { join } from 'node:path';
-import { toCsv } from '../../insurance/sheets/csv.ts';
+import { toCsv } from '../../files/sheets/csv.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { measurePeakMiB } from './harness/memory.ts';

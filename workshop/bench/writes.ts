@@ -1,7 +1,8 @@
 /** What single writes and transactions cost the API and Redis, without the rest of the pipeline. */
 import type { Redis } from 'ioredis';
+import { toPlanPath } from '../../files/writes/send.ts';
+import { median } from '../../load/runner/statistics.ts';
 import { call } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import { transactionLimits } from '../../src/store/transaction.ts';
 import { largePlan, type Plan, unique } from '../../test/support/plans.ts';
@@ -9,7 +10,6 @@ import type { Bench, Place } from './bench.ts';
 import { measureCpuTurns } from './harness/compare.ts';
 import { startApi } from './harness/processes.ts';
 import { toSide } from './harness/sides.ts';
-import { median } from './harness/statistics.ts';
 import { mapPair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
 import { createRequest, openRedis } from './plans.ts';
 

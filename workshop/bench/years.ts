@@ -1,8 +1,8 @@
 /** Open enrollment in the second year: the memory that Redis and the API need for two years of the country. */
 import type { Redis } from 'ioredis';
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Api, call, read } from '../../local/api.ts';
 import { defaultTokenRequest } from '../../local/token.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { toObjectId } from '../../src/plan/id.ts';
 import type { Quote } from '../../src/plan/types.ts';
 import { peakMiB, residentMiB } from '../../test/support/memory.ts';

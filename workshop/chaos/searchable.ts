@@ -1,5 +1,5 @@
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Api, call, read } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import type { Plan } from '../../src/plan/types.ts';
 
 const everyMs = 100;

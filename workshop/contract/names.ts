@@ -22,7 +22,7 @@ export async function listNames(): Promise<Names> {
     .map(toDescription)
     .flatMap(({ name, options }) => [name, ...options.map((option) => `${name} --${option}`)]);
   const metrics = new Set<string>();
-  for (const file of new Bun.Glob('{src,insurance}/**/*.ts').scanSync({ cwd: root })) {
+  for (const file of new Bun.Glob('{src,quotes}/**/*.ts').scanSync({ cwd: root })) {
     if (file.endsWith('.test.ts')) continue;
     const text = await Bun.file(`${root}/${file}`).text();
     for (const [, name = ''] of text.matchAll(/'((?:planbase|process)_[a-z_]+)'/g)) metrics.add(name);

@@ -1,5 +1,5 @@
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Api, mapEach, read, readList } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import type { Write } from './write.ts';
 
 /** A revision in the history. */

@@ -1,5 +1,5 @@
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Api, mapEach, read, readList } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { shorten } from './history.ts';
 
 /** A plan as its client, the store, a search or a replica knows it. What one of them does not know is not compared. */

@@ -1,5 +1,5 @@
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Answer, type Api, call, type Request } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 
 /** An operation, as named in the history. */
 export type Operation = 'create' | 'replace' | 'patch' | 'delete';

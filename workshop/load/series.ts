@@ -1,4 +1,4 @@
-import { quantile } from '../bench/harness/statistics.ts';
+import { quantile } from '../../load/runner/statistics.ts';
 import type { Point } from './points.ts';
 
 /** The requests of one name. Lists have one value for each second since the first request of the run. */

@@ -1,6 +1,6 @@
 import { org } from '../../contracts/consumers/plans.ts';
+import { toPlanPath } from '../../files/writes/send.ts';
 import { type Answer, type Api, call, mapEach, type Request, read, readList } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { inGroups } from '../../src/lib/groups.ts';
 import type { components } from '../../src/routes/generated/types.ts';

@@ -1,7 +1,7 @@
 /** The provider states of HTTP interactions. docs/store/pacts.md describes them. */
 import { makePlan, makePlanWithBenefits, makePlanWithRates } from '../../contracts/consumers/plans.ts';
+import { toPlanPath } from '../../files/writes/send.ts';
 import type { Answer, Api } from '../../local/api.ts';
-import { toPlanPath } from '../../src/client/writes/send.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { writeAndWait } from './organization.ts';
 

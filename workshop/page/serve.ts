@@ -1,7 +1,7 @@
-import { publishExamples } from '../../cli/publish/from-examples.ts';
-import { makePage } from '../../cli/publish/page-files.ts';
-import { openFolder } from '../../insurance/published/folder.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
+import { publishExamples } from '../../quotes/cli/publish/from-examples.ts';
+import { makePage } from '../../quotes/cli/publish/page-files.ts';
+import { openFolder } from '../../quotes/published/folder.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { filesPolicy } from '../../src/routes/docs/page.ts';
 

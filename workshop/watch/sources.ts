@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 const settleMs = 100;
 
 /** What the roles and the page import, and what generates some of that. */
-const folders = ['src', 'insurance', 'web', 'packages/planbase-client', 'examples', 'generator'];
+const folders = ['src', 'files', 'quotes', 'web', 'packages/planbase-client', 'examples', 'generator'];
 /** Editing it, or installing its packages, must not restart the API that it calls. */
 const separateProgram = 'examples/catalog';
 const contracts = ['openapi.yaml', 'contracts/asyncapi.yaml'];

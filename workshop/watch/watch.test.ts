@@ -11,10 +11,11 @@ test('sources and the contract are noticed each time that an editor replaces the
   const sources = [
     'contracts/asyncapi.yaml',
     'examples/census.csv',
+    'files/sheets/csv.ts',
     'generator/main.ts',
-    'insurance/rules/dated.ts',
     'openapi.yaml',
     'packages/planbase-client/index.ts',
+    'quotes/rules/plan-name.ts',
     'src/initializer.js',
     'src/store/commit.lua',
     'web/main.tsx',

@@ -5,9 +5,9 @@ import type { PlanFilter } from '../../es/lists/plan-filter.ts';
 import { Failure } from '../../lib/failure.ts';
 import { type CustomCondition, readCondition } from '../../plan/custom-conditions.ts';
 import type { Requests } from '../../routes/generated/handlers.ts';
-import { compareExactly, compareRange } from '../search/entry-comparisons.ts';
-import { inEntries } from '../search/entry-queries.ts';
-import { toClause as toSortClause } from '../search/result-options.ts';
+import { compareExactly, compareRange } from '../compiler/entry-comparisons.ts';
+import { inEntries } from '../compiler/entry-queries.ts';
+import { toClause as toSortClause } from '../compiler/result-options.ts';
 
 export type CustomParameter = 'custom' | 'customSort' | 'customWords';
 type Given = Pick<Requests['listPlans']['query'], CustomParameter | 'q'>;

@@ -1,6 +1,6 @@
-import { toCustomWords } from '../../es/reading/custom-words.ts';
-import { readPhrase } from '../../es/reading/read-phrase.ts';
-import { findVocabulary } from '../../es/reading/vocabulary.ts';
+import { toCustomWords } from '../../es/phrases/custom-words.ts';
+import { readPhrase } from '../../es/phrases/read-phrase.ts';
+import { findVocabulary } from '../../es/phrases/vocabulary.ts';
 import { findNow } from '../../lib/days.ts';
 import { readingSurcharge } from '../../limits/weights.ts';
 import { chooseCountyOrg } from '../choose-org.ts';

@@ -5,17 +5,17 @@ import { nextTurn } from '../../lib/in-turns.ts';
 import { escapeStep } from '../../plan/document/tree.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Requests } from '../../routes/generated/handlers.ts';
+import type { Schemas } from '../compiler/compilation.ts';
 import { type Context, toCaller } from '../context.ts';
-import { toElasticError } from '../plan-search/elastic-error.ts';
-import { find } from '../plan-search/find.ts';
-import type { Reader } from '../plan-search/matched-plans.ts';
-import { productHeader, readBody, respond, toRefusal } from '../plan-search/respond.ts';
-import { type Written, writeCount } from '../plan-search/response.ts';
-import { startScroll } from '../plan-search/scrolls.ts';
-import { checkHeader, indexName, readSearchLines, type SearchLines } from '../plan-search/search-lines.ts';
-import { answerSearch } from '../plan-search/snapshots.ts';
-import { isSet, withUrlOptions } from '../plan-search/url-options.ts';
-import type { Schemas } from '../search/compilation.ts';
+import { toElasticError } from '../elastic/elastic-error.ts';
+import { find } from '../elastic/find.ts';
+import type { Reader } from '../elastic/matched-plans.ts';
+import { productHeader, readBody, respond, toRefusal } from '../elastic/respond.ts';
+import { type Written, writeCount } from '../elastic/response.ts';
+import { startScroll } from '../elastic/scrolls.ts';
+import { checkHeader, indexName, readSearchLines, type SearchLines } from '../elastic/search-lines.ts';
+import { answerSearch } from '../elastic/snapshots.ts';
+import { isSet, withUrlOptions } from '../elastic/url-options.ts';
 
 /** `POST` and `GET /v1/elastic/plans/_search`, also without the index */
 export const searchPlanIndex = (request: Requests['searchPlanIndex'], context: Context) =>

@@ -1,19 +1,13 @@
 /** The operations for scrolls and points in time under `/v1/elastic`. */
 import type { Requests } from '../../routes/generated/handlers.ts';
+import type { Schemas } from '../compiler/compilation.ts';
+import { closePages } from '../compiler/paging.ts';
 import type { Context } from '../context.ts';
-import { readOptions } from '../plan-search/options.ts';
-import { readBody, readOrRefuse, respond, toRefusal } from '../plan-search/respond.ts';
-import { answerScroll } from '../plan-search/scrolls.ts';
-import {
-  readDurationMs,
-  type SnapshotKind,
-  seal,
-  unseal,
-  withNewSnapshot,
-} from '../plan-search/snapshots.ts';
-import { listItems } from '../plan-search/translation.ts';
-import type { Schemas } from '../search/compilation.ts';
-import { closePages } from '../search/paging.ts';
+import { readOptions } from '../elastic/options.ts';
+import { readBody, readOrRefuse, respond, toRefusal } from '../elastic/respond.ts';
+import { answerScroll } from '../elastic/scrolls.ts';
+import { readDurationMs, type SnapshotKind, seal, unseal, withNewSnapshot } from '../elastic/snapshots.ts';
+import { listItems } from '../elastic/translation.ts';
 
 const maxClosed = 100;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import fixture from '../../../test/fixtures/plan.json' with { type: 'json' };
+import fixture from '../../../examples/plan.json' with { type: 'json' };
 import { makeFolder } from '../../../test/support/at-end.ts';
 import { qualify } from '../../keys.ts';
 import { writeManifest, writeRecords } from './folder.ts';

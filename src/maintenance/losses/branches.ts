@@ -4,8 +4,8 @@
  * has lost data several times. "Lost writes" in src/store/PROTOCOL.md has an example.
  */
 
-import { Lineage, type WasSkipped } from '../../client/writes/lineage.ts';
 import type { HistorySummary } from '../../es/history-index.ts';
+import { Lineage, type WasSkipped } from '../../plan/lineage.ts';
 import { findSettled } from './reasons.ts';
 
 export interface Branch {

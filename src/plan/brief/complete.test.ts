@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import sample from '../../../test/fixtures/plan.json' with { type: 'json' };
+import sample from '../../../examples/plan.json' with { type: 'json' };
 import { benefit, brief, service, toIds } from '../../../test/support/brief.ts';
 import { tree } from '../../es/generated/tree.ts';
 import contract from '../../routes/generated/openapi.json' with { type: 'json' };

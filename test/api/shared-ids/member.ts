@@ -1,6 +1,6 @@
 import { expect } from 'bun:test';
-import sample from '../../fixtures/plan.json' with { type: 'json' };
-import queries from '../../fixtures/seed-queries.json' with { type: 'json' };
+import sample from '../../../examples/plan.json' with { type: 'json' };
+import queries from '../../../examples/seed-queries.json' with { type: 'json' };
 import { api, authorize, call } from '../../support/planbase.ts';
 import { unique } from '../../support/plans.ts';
 

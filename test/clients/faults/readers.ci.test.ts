@@ -3,7 +3,7 @@ import { expect, setDefaultTimeout, test } from 'bun:test';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Follower } from '../../../docs/follower.ts';
-import { manifestPath } from '../../../insurance/published/format.ts';
+import { manifestPath } from '../../../quotes/published/format.ts';
 import { readEnd } from '../../support/command.ts';
 import { planNumber } from '../../support/plans.ts';
 import { writeMarket } from './market.ts';

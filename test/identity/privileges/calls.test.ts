@@ -5,7 +5,7 @@ import { actions } from './actions.ts';
 
 test('the privileges of every call to Elasticsearch are known', () => {
   const client = openSearch(['http://127.0.0.1:1'], 1);
-  const files = [...new Bun.Glob('{src,insurance,cli}/**/*.ts').scanSync()].filter(
+  const files = [...new Bun.Glob('{src,files,quotes,cli}/**/*.ts').scanSync()].filter(
     (file) => !file.includes('.test.'),
   );
   const calls = files

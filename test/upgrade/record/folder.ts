@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { openFolder } from '../../../insurance/published/folder.ts';
-import { toDataPath } from '../../../insurance/published/format.ts';
-import { readFrom } from '../../../insurance/published/read-source.ts';
+import { openFolder } from '../../../quotes/published/folder.ts';
+import { toDataPath } from '../../../quotes/published/format.ts';
+import { readFrom } from '../../../quotes/published/read-source.ts';
 import { writeRecorded } from '../../published/recorded.ts';
 import { readAll } from '../../published/support.ts';
 import { checkOut } from '../check-out.ts';

@@ -1,4 +1,4 @@
-import fixture from '../../fixtures/plan.json' with { type: 'json' };
+import fixture from '../../../examples/plan.json' with { type: 'json' };
 
 /** Returns a plan whose objects have ids that begin with its own. */
 export function plan(

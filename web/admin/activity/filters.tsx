@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { type Filter, listRevisions, read, type Send } from '../../../src/client/change-sets/history.ts';
+import { type Filter, listRevisions, read, type Send } from '../../../files/change-sets/history.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { findVariantInId, listVariantIds } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';

@@ -1,5 +1,5 @@
 /** The API finds a person only by an exact name, so a typed one is first matched with the names in the history. */
-import { listChangeSets, listRevisions, type Send } from '../../../src/client/change-sets/history.ts';
+import { listChangeSets, listRevisions, type Send } from '../../../files/change-sets/history.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 
 const toWords = (text: string): string[] =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { toKey } from '../../../src/client/change-sets/undone.ts';
+import { toKey } from '../../../files/change-sets/undone.ts';
 import { readEvents } from './read.ts';
 
 const toTime = (second: number) => new Date(1_800_000_000_000 + 1_000 * second).toISOString();

@@ -1,6 +1,5 @@
 /** The requests of Activity. */
 
-import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
 import {
   ErasedError,
   type Filter,
@@ -11,9 +10,10 @@ import {
   readChange,
   type Send,
   type Written,
-} from '../../../src/client/change-sets/history.ts';
-import { listEdits } from '../../../src/client/change-sets/trails.ts';
-import { toKey } from '../../../src/client/change-sets/undone.ts';
+} from '../../../files/change-sets/history.ts';
+import { listEdits } from '../../../files/change-sets/trails.ts';
+import { toKey } from '../../../files/change-sets/undone.ts';
+import type { PlanChange } from '../../../files/checks/plan-change.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { withoutVariant } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';

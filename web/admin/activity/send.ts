@@ -1,4 +1,4 @@
-import type { Send } from '../../../src/client/change-sets/history.ts';
+import type { Send } from '../../../files/change-sets/history.ts';
 import { openClient } from '../../client.ts';
 
 /**

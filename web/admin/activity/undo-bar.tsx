@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import type { Conflict } from '../../../insurance/plan-files/change-sets/undo.ts';
-import { describeConflict } from '../../../src/client/change-sets/describe.ts';
+import { describeConflict } from '../../../files/change-sets/describe.ts';
+import type { Conflict } from '../../../files/plans/change-sets/undo.ts';
 import { Link } from '../../ui/parts.tsx';
 import { useLag } from '../console/lag.tsx';
 import { toPlan } from '../console/open-plan.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { readUndone, toKey } from '../../../src/client/change-sets/undone.ts';
+import { readUndone, toKey } from '../../../files/change-sets/undone.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import type { Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { nameImport } from '../../../src/client/change-sets/names.ts';
+import { nameImport } from '../../../files/change-sets/names.ts';
 import { count } from '../../../src/lib/count.ts';
 import { readMe } from '../../session.ts';
 import type { Checked } from '../../ui/worker/check.ts';

@@ -1,6 +1,6 @@
 /** The plan sheet's safeguards, for all plans of a file. */
 
-import type { ReviewedPlan } from '../../../insurance/plan-files/review/review-plan.ts';
+import type { ReviewedPlan } from '../../../files/plans/review/review-plan.ts';
 import { count } from '../../../src/lib/count.ts';
 import { Long } from '../../ui/long.tsx';
 import type { Checked } from '../../ui/worker/check.ts';

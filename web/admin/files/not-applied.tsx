@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { ReviewedPlan } from '../../../insurance/plan-files/review/review-plan.ts';
+import type { ReviewedPlan } from '../../../files/plans/review/review-plan.ts';
 import { count } from '../../../src/lib/count.ts';
 import { Long } from '../../ui/long.tsx';
 import type { Checked } from '../../ui/worker/check.ts';

@@ -1,8 +1,8 @@
 /** The columns of Plans that follow a plan's name. */
 
 import type { ComponentChildren } from 'preact';
-import { findServices, listServices, type Service } from '../../../insurance/rules/care/benefits.ts';
-import { toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
+import { findServices, listServices, type Service } from '../../../src/plan/care/benefits.ts';
+import { toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { nameIssuer } from '../../../src/plan/id.ts';
 import { toMetal } from '../../../src/plan/kind.ts';
 import { toShownValue } from '../../../src/plan/sync-label.ts';

@@ -1,6 +1,6 @@
 /** The filters by what a member pays: the deductible, the out-of-pocket maximum, and the copay of a service. */
-import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
-import { namedServices } from '../../../insurance/rules/care/service-words.ts';
+import { toMoney } from '../../../src/plan/care/cost-sharing.ts';
+import { namedServices } from '../../../src/plan/care/service-words.ts';
 import type { Name } from '../../address/parameters.ts';
 import type { Query } from '../../address/query.ts';
 import { Field } from '../../ui/field.tsx';

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { fitsPlanTable } from '../../../insurance/plan-files/table/find-loss.ts';
+import { fitsPlanTable } from '../../../files/plans/table/find-loss.ts';
 import { type PlanSummary, toReason } from '../../api.ts';
 import { askWorker, saveFile } from '../../ui/worker/ask.ts';
 

@@ -1,10 +1,11 @@
 /** What a row says about a plan, beyond its stored values. */
-import { fromCents } from '../../../insurance/rules/money.ts';
-import { toHousehold } from '../../../insurance/rules/rating/household.ts';
-import { coversPartOf, priceHousehold, toRates } from '../../../insurance/rules/rating/premium.ts';
+
 import { parseObjectId, splitVariant, toShownId } from '../../../src/plan/id.ts';
 import { findKind } from '../../../src/plan/kind.ts';
+import { fromCents } from '../../../src/plan/money.ts';
 import { hasUnknownCopay } from '../../../src/plan/own-copay.ts';
+import { toHousehold } from '../../../src/plan/rating/household.ts';
+import { coversPartOf, priceHousehold, toRates } from '../../../src/plan/rating/premium.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 
 type Identified = Pick<Plan, 'objectId' | '_org' | 'planYear' | 'attributes'>;

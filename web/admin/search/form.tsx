@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { byImportance } from '../../../insurance/rules/care/benefits.ts';
-import { findNamedServices } from '../../../insurance/rules/care/service-words.ts';
+import { byImportance } from '../../../src/plan/care/benefits.ts';
+import { findNamedServices } from '../../../src/plan/care/service-words.ts';
 import type { Changes, Query } from '../../address/query.ts';
 import { client, listPlans, take, toReason, useLoaded } from '../../api.ts';
 import { navigate, toHref } from '../../navigation/location.ts';

@@ -2,8 +2,8 @@
  * Custom fields in the address. `field` lists the columns, `custom` has conditions as the API takes them, and `sort` may
  * be `custom.NAME`.
  */
-import { readDate, readQuantity } from '../../../insurance/plan-files/catalog/custom-cells.ts';
-import { american } from '../../../insurance/sheets/notation.ts';
+import { readDate, readQuantity } from '../../../files/plans/catalog/custom-cells.ts';
+import { american } from '../../../files/sheets/notation.ts';
 import { type CustomCondition, readCondition } from '../../../src/plan/custom-conditions.ts';
 import { type Changes, type Query, toggle } from '../../address/query.ts';
 

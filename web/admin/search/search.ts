@@ -1,5 +1,5 @@
-import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
-import { toServiceName } from '../../../insurance/rules/care/service-words.ts';
+import { toMoney } from '../../../src/plan/care/cost-sharing.ts';
+import { toServiceName } from '../../../src/plan/care/service-words.ts';
 import type { Name } from '../../address/parameters.ts';
 import type { Changes } from '../../address/query.ts';
 import { type Query, toggle } from '../../address/query.ts';

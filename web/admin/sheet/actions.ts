@@ -1,6 +1,7 @@
 /** Prepares the transaction of each of the sheet's buttons. It is undefined if the user declines. */
-import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
-import { singlePlanUndo } from '../../../src/client/change-sets/names.ts';
+
+import { singlePlanUndo } from '../../../files/change-sets/names.ts';
+import type { PlanChange } from '../../../files/checks/plan-change.ts';
 import { tree } from '../../../src/es/generated/tree.ts';
 import { count } from '../../../src/lib/count.ts';
 import { findNow } from '../../../src/lib/days.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { namedServices } from '../../../insurance/rules/care/service-words.ts';
+import { namedServices } from '../../../src/plan/care/service-words.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
 import type { Editor } from './editor.ts';

@@ -1,7 +1,7 @@
 /** The forms for a new rating area, and for the counties of one. */
 import { useState } from 'preact/hooks';
-import { present } from '../../../insurance/rules/document/make.ts';
-import { readDay } from '../../../insurance/sheets/cells.ts';
+import { readDay } from '../../../files/sheets/cells.ts';
+import { present } from '../../../src/plan/rates/make.ts';
 import { toState } from '../../../src/plan/states.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { useLoaded } from '../../api.ts';

@@ -1,4 +1,4 @@
-import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import type { PlanChange } from '../../../files/checks/plan-change.ts';
 import { useLoaded } from '../../api.ts';
 import { findWhoChanged } from './store.ts';
 

@@ -1,13 +1,13 @@
 /** Gives the same cells to the three readers: a catalog, a plan table, and the editor. */
 import { describe, expect, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { convertCatalog } from '../../../insurance/plan-files/catalog/catalog.fixture.ts';
-import { Benefits } from '../../../insurance/plan-files/cms/benefits.ts';
-import { convertFiles } from '../../../insurance/plan-files/convert.fixture.ts';
-import { MemoryStore } from '../../../insurance/plan-files/store.fixture.ts';
-import { toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
-import { Row, toMarked } from '../../../insurance/sheets/row.ts';
-import { writeWorkbook } from '../../../insurance/sheets/write-workbook.ts';
+import { convertCatalog } from '../../../files/plans/catalog/catalog.fixture.ts';
+import { Benefits } from '../../../files/plans/cms/benefits.ts';
+import { convertFiles } from '../../../files/plans/convert.fixture.ts';
+import { MemoryStore } from '../../../files/plans/store.fixture.ts';
+import { Row, toMarked } from '../../../files/sheets/row.ts';
+import { writeWorkbook } from '../../../files/sheets/write-workbook.ts';
+import { toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { amountFields, toBenefitField } from './cost-fields.ts';
 import { toCustomField } from './custom-fields.ts';
 import { listDetailFields } from './detail-fields.ts';

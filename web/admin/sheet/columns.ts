@@ -1,6 +1,6 @@
 /** Groups a plan's variants into the columns of the sheet. */
 
-import { listSiblingIds, standardVariants } from '../../../insurance/rules/checks/variants.ts';
+import { listSiblingIds, standardVariants } from '../../../files/checks/variants.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { findVariantInId, variantLabels } from '../../../src/plan/id.ts';
 import { findKind } from '../../../src/plan/kind.ts';

@@ -1,5 +1,5 @@
 /** Edits of values that somebody else has also changed, and how the user decides them. */
-import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import type { PlanChange } from '../../../files/checks/plan-change.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { type Draft, type Edit, isIn, mergeSlots, putBack, readParts } from './edits.ts';
 import { isSame, readSlot, type Slot } from './field.ts';

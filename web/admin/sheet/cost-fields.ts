@@ -1,12 +1,12 @@
 /** The rows of cost sharing: deductibles, maximums, and services of both kinds. */
-import { isPriced } from '../../../insurance/plan-files/catalog/prices.ts';
-import { byImportance } from '../../../insurance/rules/care/benefits.ts';
-import { type Price, toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
-import { namedServices } from '../../../insurance/rules/care/service-words.ts';
-import { present } from '../../../insurance/rules/document/make.ts';
-import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
-import { readAmount } from '../../../insurance/sheets/cells.ts';
+import { isPriced } from '../../../files/plans/catalog/prices.ts';
+import { readAmount } from '../../../files/sheets/cells.ts';
+import { byImportance } from '../../../src/plan/care/benefits.ts';
+import { type Price, toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
+import { namedServices } from '../../../src/plan/care/service-words.ts';
+import { present } from '../../../src/plan/rates/make.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
+import { hasCommaBeforeCents } from '../../../src/plan/written-values.ts';
 import { withDoubts } from './doubts.ts';
 import { type Field, toParse, uniqueFields, withProperty } from './field.ts';
 import { parseCellPrice, showPrice, toCellPrice } from './price-cell.ts';

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { estimateActuarialValue } from '../../../insurance/rules/checks/actuarial-value.ts';
+import { estimateActuarialValue } from '../../../quotes/rules/checks/actuarial-value.ts';
 import { count } from '../../../src/lib/count.ts';
 import { findVariantInId } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { listStatesByFips } from '../../../insurance/places/counties.ts';
+import { listStatesByFips } from '../../../src/plan/places/counties.ts';
 import { readCountyList, writeCountyList } from './county-list.ts';
 
 test('counties are read by name or code, wholly or in part', () => {

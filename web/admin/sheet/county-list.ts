@@ -1,6 +1,6 @@
 /** Reads and writes where rates apply. Only the forms that need it load this, because it has every county's name. */
-import { counties } from '../../../insurance/places/counties.ts';
-import { toKey, toWords } from '../../../insurance/places/spelling.ts';
+import { counties } from '../../../src/plan/places/counties.ts';
+import { toKey, toWords } from '../../../src/plan/places/spelling.ts';
 import type { Places } from './rate-fields.ts';
 
 const withoutState = (name: string) => name.slice(0, -', TX'.length);

@@ -1,4 +1,4 @@
-import { readYear } from '../../../insurance/sheets/cells.ts';
+import { readYear } from '../../../files/sheets/cells.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { prepareCreate } from './actions.ts';
 import { isVariant } from './columns.ts';

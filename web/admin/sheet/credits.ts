@@ -1,12 +1,12 @@
 /** Reads the markets that a change affects, to show its effect on tax credits. */
 import { useMemo } from 'preact/hooks';
-import { type MarketReader, readMarkets } from '../../../insurance/plan-files/read-markets.ts';
+import type { PlanChange } from '../../../files/checks/plan-change.ts';
+import { type MarketReader, readMarkets } from '../../../files/plans/read-markets.ts';
 import {
   type CreditEffect,
   findCreditEffect,
   listAffectedMarkets,
-} from '../../../insurance/rules/checks/credit-effect.ts';
-import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+} from '../../../quotes/rules/checks/credit-effect.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { client, toReason, useLoaded } from '../../api.ts';
 import { hasInsurance } from '../../site.ts';

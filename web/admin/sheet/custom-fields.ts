@@ -1,9 +1,9 @@
 /** The rows of "Custom fields". The limits are those of `Custom` in the contract. */
-import { readFlag, readQuantity } from '../../../insurance/plan-files/catalog/custom-cells.ts';
-import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
-import { american } from '../../../insurance/sheets/notation.ts';
+import { readFlag, readQuantity } from '../../../files/plans/catalog/custom-cells.ts';
+import { american } from '../../../files/sheets/notation.ts';
 import { withoutLabel } from '../../../src/plan/sync-label.ts';
 import type { Custom, Plan } from '../../../src/plan/types.ts';
+import { hasCommaBeforeCents } from '../../../src/plan/written-values.ts';
 import { checkName, parseText } from './attribute-fields.ts';
 import { toEntryField } from './detail-fields.ts';
 import { applyEdits, type Draft, setCell } from './edits.ts';

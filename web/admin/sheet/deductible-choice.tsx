@@ -1,4 +1,4 @@
-import type { Price } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { Price } from '../../../src/plan/care/cost-sharing.ts';
 
 const choices = [
   ['first', 'Applies'],

@@ -1,15 +1,10 @@
 /** Says what has changed in the variants of a plan, each change once. */
 
-import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
-import { type AreaRates, describeScaling } from '../../../insurance/rules/document/area-rates.ts';
-import {
-  type ChangeLine,
-  describeRevisions,
-  removed,
-  writeLine,
-} from '../../../insurance/rules/document/describe.ts';
+import type { PlanChange } from '../../../files/checks/plan-change.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { findDifference } from '../../../src/plan/document/difference.ts';
+import { type AreaRates, describeScaling } from '../../../src/plan/rates/area-rates.ts';
+import { type ChangeLine, describeRevisions, removed, writeLine } from '../../../src/plan/rates/describe.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { listAttributeFields } from './attribute-fields.ts';
 import { listCostFields } from './cost-fields.ts';

@@ -1,6 +1,6 @@
 /** The rows of "Name and documents". */
-import { toPercent } from '../../../insurance/rules/checks/finding.ts';
-import { readAddress, readDay, readShare, readYesNo } from '../../../insurance/sheets/cells.ts';
+import { toPercent } from '../../../files/checks/finding.ts';
+import { readAddress, readDay, readShare, readYesNo } from '../../../files/sheets/cells.ts';
 import { toState } from '../../../src/plan/states.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { withDoubts } from './doubts.ts';

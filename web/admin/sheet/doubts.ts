@@ -1,7 +1,7 @@
 /** The import's doubts about a cell. The sheet asks at once, and takes an answer in a form that is beyond doubt. */
-import { toUsualWords } from '../../../insurance/plan-files/catalog/prices.ts';
-import { doubtCell } from '../../../insurance/sheets/doubts.ts';
-import { american } from '../../../insurance/sheets/notation.ts';
+import { toUsualWords } from '../../../files/plans/catalog/prices.ts';
+import { doubtCell } from '../../../files/sheets/doubts.ts';
+import { american } from '../../../files/sheets/notation.ts';
 import type { Reading } from './field.ts';
 
 const remedies = { copay: 'Enter it with $ or %.', date: 'Enter it like 2027-12-31.' } as const;

@@ -1,7 +1,7 @@
 /** Everything that the sheet shows, derived from the stored variants and the draft. */
-import { checkChanges } from '../../../insurance/rules/checks/check-changes.ts';
-import { checkPlan } from '../../../insurance/rules/checks/check-plan.ts';
-import { omitGapsWithoutRates } from '../../../insurance/rules/checks/gaps.ts';
+import { checkChanges } from '../../../files/checks/check-changes.ts';
+import { checkPlan } from '../../../files/checks/check-plan.ts';
+import { omitGapsWithoutRates } from '../../../files/checks/gaps.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { listAttributeFields } from './attribute-fields.ts';
 import { type Column, groupAlike, listColumns } from './columns.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { checkPlan } from '../../../insurance/rules/checks/check-plan.ts';
-import sample from '../../../test/fixtures/plan.json' with { type: 'json' };
+import sample from '../../../examples/plan.json' with { type: 'json' };
+import { checkPlan } from '../../../files/checks/check-plan.ts';
 import { listColumns, listVariants } from './columns.ts';
 import { findConflicts, settle } from './conflicts.ts';
 import { toLinkedFields } from './cost-fields.ts';

@@ -1,6 +1,6 @@
 /** The user's unsaved edits, and how they merge with changes that others have saved meanwhile. */
 
-import type { Price } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { Price } from '../../../src/plan/care/cost-sharing.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { type Field, isSame, readSlot, type Slot } from './field.ts';

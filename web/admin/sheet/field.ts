@@ -1,7 +1,7 @@
 /** A field is one value of a plan, as people see and type it: a row of the sheet. */
 
-import { present } from '../../../insurance/rules/document/make.ts';
 import { equal, type Json } from '../../../src/lib/json/value.ts';
+import { present } from '../../../src/plan/rates/make.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 
 /** The result of parsing a cell's text: a value, or an error message. */

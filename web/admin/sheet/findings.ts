@@ -1,6 +1,6 @@
 /** Links the findings of the checks to cells, and to suggested fixes. */
 
-import type { EditFinding } from '../../../insurance/rules/checks/finding.ts';
+import type { EditFinding } from '../../../files/checks/finding.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { toCommonId } from './cost-fields.ts';

@@ -1,11 +1,11 @@
 /** Adds a rating area to a draft. */
 
-import { ageCurve, followsFederalCurve } from '../../../insurance/rules/checks/age-curve.ts';
-import { type AreaRates, findBaseRate } from '../../../insurance/rules/document/area-rates.ts';
-import { fromCents, takeShare, toCents } from '../../../insurance/rules/money.ts';
-import { adultAge } from '../../../insurance/rules/rating/household.ts';
-import { ageBands } from '../../../insurance/rules/rating/premium.ts';
+import { ageCurve, followsFederalCurve } from '../../../files/checks/age-curve.ts';
 import { findKind } from '../../../src/plan/kind.ts';
+import { fromCents, takeShare, toCents } from '../../../src/plan/money.ts';
+import { type AreaRates, findBaseRate } from '../../../src/plan/rates/area-rates.ts';
+import { adultAge } from '../../../src/plan/rating/household.ts';
+import { ageBands } from '../../../src/plan/rating/premium.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 import { applyEdits, type Draft, setCell } from './edits.ts';
 import { listRateFields, scale, toRateField } from './rate-fields.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
+import sample from '../../../examples/plan.json' with { type: 'json' };
 import { findDifference } from '../../../src/plan/document/difference.ts';
-import sample from '../../../test/fixtures/plan.json' with { type: 'json' };
 import { copyPlan, makeEmptyPlan } from './new-plan.ts';
 import { silver } from './sheet.fixture.ts';
 

@@ -1,9 +1,9 @@
 /** Makes the documents of a new plan: an empty one, or copies of all variants of another. */
 
-import { makePlan, present } from '../../../insurance/rules/document/make.ts';
 import { tree } from '../../../src/es/generated/tree.ts';
 import type { TreeNode } from '../../../src/plan/document/tree.ts';
 import { findVariantInId, parseObjectId, splitVariant, toObjectId } from '../../../src/plan/id.ts';
+import { makePlan, present } from '../../../src/plan/rates/make.ts';
 import { withoutLabel } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { isVariant } from './columns.ts';

@@ -1,5 +1,5 @@
-import { toServiceCode } from '../../../insurance/rules/care/service-codes.ts';
-import { namedServices } from '../../../insurance/rules/care/service-words.ts';
+import { toServiceCode } from '../../../src/plan/care/service-codes.ts';
+import { namedServices } from '../../../src/plan/care/service-words.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { toBenefitField, toLinkedFields } from './cost-fields.ts';

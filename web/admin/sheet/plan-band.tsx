@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { fitsPlanTable } from '../../../insurance/plan-files/table/find-loss.ts';
+import { fitsPlanTable } from '../../../files/plans/table/find-loss.ts';
 import { count } from '../../../src/lib/count.ts';
 import { findVariantInId, toShownId } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { describeChanges } from '../../../insurance/rules/document/describe.ts';
+import { describeChanges } from '../../../src/plan/rates/describe.ts';
 import { describeVariants } from './describe.ts';
 import { parseCellPrice, showPrice } from './price-cell.ts';
 import { edit, findCell, silver } from './sheet.fixture.ts';

@@ -5,11 +5,11 @@ import {
   readCatalogPrice,
   toUsualWords,
   writeCatalogPrice,
-} from '../../../insurance/plan-files/catalog/prices.ts';
-import { type Price, toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
-import { present } from '../../../insurance/rules/document/make.ts';
-import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
-import { american } from '../../../insurance/sheets/notation.ts';
+} from '../../../files/plans/catalog/prices.ts';
+import { american } from '../../../files/sheets/notation.ts';
+import { type Price, toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
+import { present } from '../../../src/plan/rates/make.ts';
+import { hasCommaBeforeCents } from '../../../src/plan/written-values.ts';
 import { withDoubts } from './doubts.ts';
 import type { Reading } from './field.ts';
 

@@ -1,14 +1,10 @@
 /** The rows of rates: one for each rating area and period. Typing into a row scales all its rates. */
 
-import {
-  type AreaRates,
-  describeScaling,
-  findBaseRate,
-} from '../../../insurance/rules/document/area-rates.ts';
-import { present } from '../../../insurance/rules/document/make.ts';
-import { listCounties } from '../../../insurance/rules/document/stated-rates.ts';
-import { fromCents, takeShare, toCents } from '../../../insurance/rules/money.ts';
 import { readKey } from '../../../src/plan/document/difference.ts';
+import { fromCents, takeShare, toCents } from '../../../src/plan/money.ts';
+import { type AreaRates, describeScaling, findBaseRate } from '../../../src/plan/rates/area-rates.ts';
+import { present } from '../../../src/plan/rates/make.ts';
+import { listCounties } from '../../../src/plan/rates/stated-rates.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 import { readUnrounded } from './cost-fields.ts';
 import { type Field, type Reading, uniqueFields } from './field.ts';

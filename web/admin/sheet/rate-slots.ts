@@ -1,17 +1,12 @@
 /** The single rates of a rating area: one for each age, tobacco age, and family tier. */
 
-import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
-import { nameTier } from '../../../insurance/rules/checks/rate-names.ts';
-import {
-  type AgeList,
-  type AreaRates,
-  findRate,
-  unknownLists,
-} from '../../../insurance/rules/document/area-rates.ts';
-import { present } from '../../../insurance/rules/document/make.ts';
-import { fromCents, toCents } from '../../../insurance/rules/money.ts';
-import { familyTiers } from '../../../insurance/rules/rating/household.ts';
-import { ageBands, listBandRates } from '../../../insurance/rules/rating/premium.ts';
+import { nameTier } from '../../../files/checks/rate-names.ts';
+import { toMoney } from '../../../src/plan/care/cost-sharing.ts';
+import { fromCents, toCents } from '../../../src/plan/money.ts';
+import { type AgeList, type AreaRates, findRate, unknownLists } from '../../../src/plan/rates/area-rates.ts';
+import { present } from '../../../src/plan/rates/make.ts';
+import { familyTiers } from '../../../src/plan/rating/household.ts';
+import { ageBands, listBandRates } from '../../../src/plan/rating/premium.ts';
 import { readUnrounded } from './cost-fields.ts';
 import { type Slot, toParse, withProperty } from './field.ts';
 

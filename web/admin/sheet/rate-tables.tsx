@@ -1,8 +1,8 @@
 import { useId, useRef, useState } from 'preact/hooks';
-import { type AreaRates, describeScaling, findRate } from '../../../insurance/rules/document/area-rates.ts';
-import { listCounties } from '../../../insurance/rules/document/stated-rates.ts';
 import { count } from '../../../src/lib/count.ts';
 import { findKind } from '../../../src/plan/kind.ts';
+import { type AreaRates, describeScaling, findRate } from '../../../src/plan/rates/area-rates.ts';
+import { listCounties } from '../../../src/plan/rates/stated-rates.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 import { toQuery } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';

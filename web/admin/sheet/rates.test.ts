@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { checkPlan } from '../../../insurance/rules/checks/check-plan.ts';
-import { findRate } from '../../../insurance/rules/document/area-rates.ts';
+import { checkPlan } from '../../../files/checks/check-plan.ts';
+import { findRate } from '../../../src/plan/rates/area-rates.ts';
 import { findConflicts, settle } from './conflicts.ts';
 import { evaluate, layOut } from './editor.ts';
 import { emptyDraft, nameCell, putBack, removeRow } from './edits.ts';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { mayMoveBenchmark } from '../../../insurance/rules/checks/credit-effect.ts';
+import { mayMoveBenchmark } from '../../../quotes/rules/checks/credit-effect.ts';
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { Author } from './author.tsx';

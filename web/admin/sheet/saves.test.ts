@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { writeLine } from '../../../insurance/rules/document/describe.ts';
+import { writeLine } from '../../../src/plan/rates/describe.ts';
 import { describeVariants } from './describe.ts';
 import { groupSaves, hasWhole } from './saves.ts';
 import { edit, silver } from './sheet.fixture.ts';

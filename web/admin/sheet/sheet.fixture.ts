@@ -1,4 +1,4 @@
-import { makePlan } from '../../../insurance/rules/document/make.ts';
+import { makePlan } from '../../../src/plan/rates/make.ts';
 import { listColumns } from './columns.ts';
 import { listFields } from './describe.ts';
 import { applyEdits, emptyDraft, typeInto } from './edits.ts';

@@ -3,7 +3,7 @@
  * and nothing else is written until the user sends it again or dismisses it.
  */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { newId, newUndoId } from '../../../src/client/change-sets/names.ts';
+import { newId, newUndoId } from '../../../files/change-sets/names.ts';
 import { count } from '../../../src/lib/count.ts';
 import { toReason } from '../../api.ts';
 import { listFaults } from './json/faults.ts';

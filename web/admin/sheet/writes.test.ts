@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import sample from '../../../test/fixtures/plan.json' with { type: 'json' };
+import sample from '../../../examples/plan.json' with { type: 'json' };
 import { ProblemError } from '../../problem.ts';
 import { edit, silver, type } from './sheet.fixture.ts';
 import { isRefusal, previewUndo, toSaveWrites } from './writes.ts';

@@ -1,9 +1,10 @@
 /** What the sheet's transactions contain, and what their answers mean. */
-import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
-import { describeEdit } from '../../../insurance/rules/document/describe.ts';
-import { touches } from '../../../src/client/change-sets/authors.ts';
-import { toWrite, type Write } from '../../../src/client/writes/transact.ts';
+
+import { touches } from '../../../files/change-sets/authors.ts';
+import type { PlanChange } from '../../../files/checks/plan-change.ts';
+import { toWrite, type Write } from '../../../files/writes/transact.ts';
 import { listTheirChanges, reverseChange } from '../../../src/plan/document/reverse.ts';
+import { describeEdit } from '../../../src/plan/rates/describe.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { ProblemError } from '../../problem.ts';
 import { nameVariant } from './columns.ts';

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Correction } from '../../../insurance/people-files/census/corrections.ts';
-import type { ReviewedColumn, ReviewedValue } from '../../../insurance/people-files/census/review.ts';
+import type { Correction } from '../../../files/columns/corrections.ts';
+import type { ReviewedColumn, ReviewedValue } from '../../../files/columns/review.ts';
 
 export type Correct = (...corrections: readonly Correction[]) => void;
 

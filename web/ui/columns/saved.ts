@@ -1,9 +1,5 @@
 /** The corrections that this browser remembers. */
-import {
-  addSaved,
-  parseSaved,
-  type SavedCorrections,
-} from '../../../insurance/people-files/census/corrections.ts';
+import { addSaved, parseSaved, type SavedCorrections } from '../../../files/columns/corrections.ts';
 
 export function readSaved(storageKey: string): SavedCorrections[] {
   try {

@@ -1,5 +1,5 @@
-import { parseSaved, type SavedCorrections } from '../../../insurance/people-files/census/corrections.ts';
-import { readChunks, readText } from '../../../src/client/files/decode.ts';
+import { parseSaved, type SavedCorrections } from '../../../files/columns/corrections.ts';
+import { readChunks, readText } from '../../../files/text/decode.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 
 /** A larger JSON file has plans, and is not read into memory. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { strFromU8, unzipSync } from 'fflate';
-import { makeVariants } from '../../../insurance/rules/checks/variants.fixture.ts';
+import { makeVariants } from '../../../files/checks/variants.fixture.ts';
 import { download } from './download.ts';
 
 const variants = makeVariants((plan) => Object.assign(plan, { validFrom: '2026-01-01' }));

@@ -1,10 +1,10 @@
 /** The workbooks of plans, which `check.ts` reads back. */
 
-import { CatalogTable } from '../../../insurance/plan-files/catalog/catalog-table.ts';
-import { getOrAdd } from '../../../insurance/plan-files/cms/values.ts';
-import { fitsPlanTable } from '../../../insurance/plan-files/table/find-loss.ts';
-import { type PlanAtRevision, PlanTable } from '../../../insurance/plan-files/table/plan-table.ts';
-import { listSiblingIds } from '../../../insurance/rules/checks/variants.ts';
+import { listSiblingIds } from '../../../files/checks/variants.ts';
+import { CatalogTable } from '../../../files/plans/catalog/catalog-table.ts';
+import { getOrAdd } from '../../../files/plans/cms/values.ts';
+import { fitsPlanTable } from '../../../files/plans/table/find-loss.ts';
+import { type PlanAtRevision, PlanTable } from '../../../files/plans/table/plan-table.ts';
 import { count } from '../../../src/lib/count.ts';
 import { toRevision } from '../../../src/lib/entity-tag.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';

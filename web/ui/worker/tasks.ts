@@ -1,16 +1,16 @@
 /** The worker that converts files, so that the page stays responsive. Its bundle is loaded on first use. */
 
 import '../../address/search-params.ts';
-import { type Book, readBook } from '../../../insurance/people-files/book/read-book.ts';
-import type { Corrections } from '../../../insurance/people-files/census/open-census.ts';
-import { type Census, readCensus } from '../../../insurance/people-files/census/read-census.ts';
-import { type Review, ReviewError } from '../../../insurance/people-files/census/review.ts';
-import type { Terms } from '../../../insurance/people-files/census/terms.ts';
-import { OtherLayoutError } from '../../../insurance/plan-files/catalog/detect.ts';
-import type { CatalogReview } from '../../../insurance/plan-files/catalog/review-types.ts';
-import type { Sheet } from '../../../insurance/sheets/sheet.ts';
-import { writeWorkbook } from '../../../insurance/sheets/write-workbook.ts';
-import { EncodingError, type EncodingQuestion } from '../../../src/client/files/encoding-question.ts';
+import { type Review, ReviewError } from '../../../files/columns/review.ts';
+import { OtherLayoutError } from '../../../files/plans/catalog/detect.ts';
+import type { CatalogReview } from '../../../files/plans/catalog/review-types.ts';
+import type { Sheet } from '../../../files/sheets/sheet.ts';
+import { writeWorkbook } from '../../../files/sheets/write-workbook.ts';
+import { EncodingError, type EncodingQuestion } from '../../../files/text/encoding-question.ts';
+import { type Book, readBook } from '../../../quotes/people-files/book/read-book.ts';
+import type { Corrections } from '../../../quotes/people-files/census/open-census.ts';
+import { type Census, readCensus } from '../../../quotes/people-files/census/read-census.ts';
+import type { Terms } from '../../../quotes/people-files/census/terms.ts';
 import { toReason } from '../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { type Connection, FilesApi, SignedOutError } from './api.ts';

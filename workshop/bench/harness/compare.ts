@@ -1,9 +1,9 @@
+import { median } from '../../../load/runner/statistics.ts';
 import { table } from '../../../src/lib/terminal/print.ts';
 import type { Place } from '../bench.ts';
 import { cpuUsOfTrees } from './cpu.ts';
 import type { RequestKind } from './load.ts';
 import { type Load, startLoad } from './processes.ts';
-import { median } from './statistics.ts';
 import { takeTurn, takeTurns } from './turns.ts';
 
 /** One side of a comparison. */

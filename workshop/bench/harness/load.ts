@@ -1,6 +1,6 @@
 /** The load generator: a process that receives orders over IPC, one at a time. See `startLoad`. */
 import type { Socket } from 'bun';
-import { quantile } from './statistics.ts';
+import { quantile } from '../../../load/runner/statistics.ts';
 
 export interface Order {
   /** `http://127.0.0.1:PORT` */

@@ -1,6 +1,7 @@
 /** Compares this checkout with another commit. */
+
+import { median } from '../../../load/runner/statistics.ts';
 import { table } from '../../../src/lib/terminal/print.ts';
-import { median } from './statistics.ts';
 
 /** Something of this checkout, and the same of the other commit. */
 export type Pair<Value> = readonly [own: Value, other: Value];

@@ -1,5 +1,5 @@
 /** The least that a server can do: it answers every request with a plan from memory. */
-import plan from '../../../test/fixtures/plan.json' with { type: 'json' };
+import plan from '../../../examples/plan.json' with { type: 'json' };
 
 const body = JSON.stringify(plan);
 

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
-import { addSaved, type Correction, ignore } from '../../../../insurance/people-files/census/corrections.ts';
-import type { ReviewedColumn } from '../../../../insurance/people-files/census/review.ts';
-import type { CatalogReview } from '../../../../insurance/plan-files/catalog/review-types.ts';
+import { addSaved, type Correction, ignore } from '../../../../files/columns/corrections.ts';
+import type { ReviewedColumn } from '../../../../files/columns/review.ts';
+import type { CatalogReview } from '../../../../files/plans/catalog/review-types.ts';
 import { count } from '../../../../src/lib/count.ts';
 import { ColumnTable } from '../../../ui/columns/column-table.tsx';
 import { saveFile } from '../../../ui/worker/ask.ts';

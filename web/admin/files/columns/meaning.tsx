@@ -1,10 +1,6 @@
 import { useState } from 'preact/hooks';
-import { ignore } from '../../../../insurance/people-files/census/corrections.ts';
-import {
-  parseMeaning,
-  type Target,
-  writeMeaning,
-} from '../../../../insurance/plan-files/catalog/meanings.ts';
+import { ignore } from '../../../../files/columns/corrections.ts';
+import { parseMeaning, type Target, writeMeaning } from '../../../../files/plans/catalog/meanings.ts';
 import { correctColumns } from '../session.ts';
 import { TargetControls } from './target-controls.tsx';
 

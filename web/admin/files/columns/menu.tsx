@@ -1,6 +1,6 @@
 /** The values of a plan that a column can be read as. */
-import { ignore } from '../../../../insurance/people-files/census/corrections.ts';
-import { namedServices } from '../../../../insurance/rules/care/service-words.ts';
+import { ignore } from '../../../../files/columns/corrections.ts';
+import { namedServices } from '../../../../src/plan/care/service-words.ts';
 
 /** Stands for all custom fields, whose names and types have controls of their own. */
 export const ownField = 'custom';

@@ -1,4 +1,4 @@
-import { type CatalogReview, toDefault } from '../../../../insurance/plan-files/catalog/review-types.ts';
+import { type CatalogReview, toDefault } from '../../../../files/plans/catalog/review-types.ts';
 import { correctColumns } from '../session.ts';
 import { fieldLabels } from './menu.tsx';
 import { TextInput } from './text-input.tsx';

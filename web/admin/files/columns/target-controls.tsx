@@ -1,7 +1,7 @@
-import { findColumn, parseCustomHeader } from '../../../../insurance/plan-files/catalog/columns.ts';
-import { customTypeNames } from '../../../../insurance/plan-files/catalog/custom-cells.ts';
-import { shares, type Target, terms } from '../../../../insurance/plan-files/catalog/meanings.ts';
-import { toFieldName } from '../../../../insurance/plan-files/field-name.ts';
+import { findColumn, parseCustomHeader } from '../../../../files/plans/catalog/columns.ts';
+import { customTypeNames } from '../../../../files/plans/catalog/custom-cells.ts';
+import { shares, type Target, terms } from '../../../../files/plans/catalog/meanings.ts';
+import { toFieldName } from '../../../../files/plans/field-name.ts';
 import { Menu, ownField, typeFromName } from './menu.tsx';
 import { TextInput } from './text-input.tsx';
 

@@ -1,4 +1,4 @@
-import { touches } from '../../../../src/client/change-sets/authors.ts';
+import { touches } from '../../../../files/change-sets/authors.ts';
 import { Long } from '../../../ui/long.tsx';
 import { Author } from '../author.tsx';
 import type { Editor } from '../editor.ts';

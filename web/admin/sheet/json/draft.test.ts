@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
+import sample from '../../../../examples/plan.json' with { type: 'json' };
 import type { Plan } from '../../../../src/plan/types.ts';
-import sample from '../../../../test/fixtures/plan.json' with { type: 'json' };
 import { applyJson, checkJson, settleJson } from './draft.ts';
 import { toText } from './text.ts';
 

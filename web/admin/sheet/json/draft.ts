@@ -1,11 +1,12 @@
 /** What an edited JSON text would store, given what others have saved meanwhile. */
-import { dropOutdatedTexts } from '../../../../insurance/rules/care/outdated-texts.ts';
-import { checkChanges } from '../../../../insurance/rules/checks/check-changes.ts';
-import type { EditFinding } from '../../../../insurance/rules/checks/finding.ts';
-import { omitGapsWithoutRates } from '../../../../insurance/rules/checks/gaps.ts';
+
+import { checkChanges } from '../../../../files/checks/check-changes.ts';
+import type { EditFinding } from '../../../../files/checks/finding.ts';
+import { omitGapsWithoutRates } from '../../../../files/checks/gaps.ts';
 import { tree } from '../../../../src/es/generated/tree.ts';
 import { findNow } from '../../../../src/lib/days.ts';
 import { completePlan } from '../../../../src/plan/brief/complete.ts';
+import { dropOutdatedTexts } from '../../../../src/plan/care/outdated-texts.ts';
 import { type Conflict, mergePlans } from '../../../../src/plan/document/merge.ts';
 import type { Plan } from '../../../../src/plan/types.ts';
 import { type Mistake, readText, toText } from './text.ts';

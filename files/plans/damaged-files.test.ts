@@ -1,0 +1,85 @@
+import { expect, test } from 'bun:test';
+import { readCensus } from '../../quotes/people-files/census/read-census.ts';
+import { convertFiles } from './convert.fixture.ts';
+import { JsonDoubts } from './json/doubts.ts';
+import { MemoryStore } from './store.fixture.ts';
+
+const toTable = (deductible = '0', copay = '5', coinsurance = '', delimiter = ',') =>
+  `plan|planYear|planType|state|validFrom|deductible|benefit|covered|copay|coinsurance
+P|2027|PPO|SD|2027-01-01|"${deductible}"|X-ray|yes|"${copay}"|"${coinsurance}"`.replaceAll('|', delimiter);
+
+test('a short last row that also lacks its line end refuses a file of plans, and is noted in a census', async () => {
+  const cut = toTable().replace(/,""$/, '');
+  await expect(convertFiles({ 'a.csv': cut })).rejects.toThrow('row 2, after 9 of 10 cells');
+  expect((await convertFiles({ 'a.csv': `${cut}\n` })).said).toEqual([]);
+  const { notes } = await readCensus(
+    new File(['Name,Age,Tobacco\nAl,40,no\nBo,45'], 'b.csv'),
+    'small-group',
+    '2027-01-01',
+  );
+  expect(notes).toContainEqual(expect.stringContaining('b.csv may be cut off: it ends in row 3'));
+});
+
+test.each(['$2,0000', '$2,0002500', '1,2345', '1500,000', '0,500'])(
+  'the amount %s is reported for its misplaced comma',
+  async (typo) => {
+    for (const [column, table] of [
+      ['deductible', toTable(typo)],
+      ['copay', toTable('1,500', typo)],
+    ]) {
+      const { said } = await convertFiles({ 'a.csv': table });
+      expect(said).toEqual([expect.stringContaining(`row 2, ${column}: "${typo}" has a misplaced comma`)]);
+    }
+  },
+);
+
+test.each([
+  [['412,50'], 412.5],
+  [['412,3456', '30,50'], 412.3456],
+  [['412,3456', '30,1234'], 412.3456],
+  [['412,5000', '5', '', ';'], 412.5],
+  [['1.500', '5', '0,125'], 1500],
+  [['1.500', '5', '12,5000%'], 1500],
+])('a table with the cells %j is read with decimal commas', async (cells, deductible) => {
+  const read = await convertFiles({ 'a.csv': toTable(...cells) });
+  expect(read).toMatchObject({ said: [], plans: [{ planCostShares: { deductible } }] });
+});
+
+const withCounties = (places: string) => ({
+  'plans.csv': toTable(),
+  'rates.csv': `plan,planYear,ratingArea,counties,zipCodes,age 0\nP,2027,1,${places},300`,
+});
+
+test.each([
+  ['46113,', { counties: ['46102'] }, 'county 46113 is now 46102'],
+  ['46113 46102,', { counties: ['46102'] }, 'county 46113 is now 46102'],
+  ['46103,46113: 57770', { zipCodes: { 46102: ['57770'] } }, 'county 46113 is now 46102'],
+  ['46130,', { counties: ['46130'] }, 'no county has the code 46130'],
+])('a rate table names the county in %s', async (places, premium, remark) => {
+  expect(await convertFiles(withCounties(places))).toMatchObject({
+    plans: [{ premiums: [premium] }],
+    said: [expect.stringContaining(`rates.csv row 2: ${remark}`)],
+  });
+});
+
+test('rates that are stored with a former code get the current one from the same table', async () => {
+  const store = new MemoryStore();
+  await store.import(withCounties('46113,'));
+  store.edit('P', (plan) => Object.assign(plan.premiums[0], { counties: ['46113'] }), {
+    marks: ['imported'],
+  });
+  expect((await store.import(withCounties('46113,'))).kinds).toEqual(['changed']);
+  expect(store.plans.P.premiums).toMatchObject([{ counties: expect.arrayContaining(['46102']) }]);
+});
+
+test('JSON names a repeated plan unless it was deleted, and each unknown county once', () => {
+  const doubts = new JsonDoubts('Line');
+  const plan = { objectId: 'a', premiums: [{ counties: ['46103', '46113'] }] };
+  for (const line of [1, 2]) doubts.add(plan, line);
+  doubts.delete('a');
+  doubts.add(plan, 4);
+  expect(doubts.list()).toEqual([
+    'Line 1: no county has the code 46113, so its rates are not quoted. Use 46102.',
+    'Line 2: a is also in line 1. Remove one of them.',
+  ]);
+});

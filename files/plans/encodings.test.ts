@@ -1,0 +1,57 @@
+import { expect, test } from 'bun:test';
+import { zipSync } from 'fflate';
+import { EncodingError } from '../text/encoding-question.ts';
+import { openFiles } from './layouts.ts';
+import { mergeStated } from './stated-plan.ts';
+
+/** Takes each character for one byte. */
+const raw = (text: string) => Buffer.from(text, 'latin1');
+const toSheet = (id: string, name: string) => `ID,Name,Year,Type,Deductible\n${id},${name},2027,PPO,500\n`;
+const toExport = (name: string) => `objectId,planName,planYear,planType,deductible\nA,${name},2027,PPO,500\n`;
+
+async function readNames(name: string, bytes: Uint8Array, encodings: Record<string, string> = {}) {
+  const files = await openFiles([new File([bytes], name)], { isAccepted: true }, (file) => encodings[file]);
+  const items = await Array.fromAsync(files.read({ org: 'example.com' }));
+  return items.flatMap((item) =>
+    item.kind === 'plan' ? mergeStated(item.plan, undefined, {}).plan.planName : [],
+  );
+}
+
+test("a company's sheet that is not in UTF-8 is read only if its encoding is named", async () => {
+  const sheet = raw(toSheet('A', 'Ni\x96os Primero'));
+  await expect(readNames('mac.csv', sheet)).rejects.toMatchObject({ question: { file: 'mac.csv', line: 2 } });
+  expect(await readNames('mac.csv', sheet, { 'mac.csv': 'macintosh' })).toEqual(['Niños Primero']);
+});
+
+test('the question also comes for a late row of a table with a row per benefit', async () => {
+  const rows = Array.from({ length: 3_000 }, (_, at) => `P${at},2027,Plain,PPO,500,Visit,yes,20\n`);
+  const header = 'plan,planYear,planName,planType,deductible,benefit,covered,copay\n';
+  const table = raw(`${header}${rows.join('')}Z,2027,Ni\xf1os,PPO,500,Visit,yes,20\n`);
+  await expect(readNames('plans.csv', table)).rejects.toMatchObject({ question: { line: 3_002 } });
+});
+
+test('each file of an archive has an encoding of its own', async () => {
+  const archive = zipSync({
+    'a.csv': Buffer.from(toSheet('A', 'Piñon')),
+    'b.csv': raw(toSheet('B', 'Ni\x96os')),
+  });
+  await expect(readNames('all.zip', archive)).rejects.toMatchObject({ question: { file: 'all.zip/b.csv' } });
+  expect(await readNames('all.zip', archive, { 'all.zip/b.csv': 'macintosh' })).toEqual(['Piñon', 'Niños']);
+});
+
+test.each([{}, { 'plans.csv': 'windows-1252' }])(
+  'a table with objectId must be in Unicode, given %j',
+  async (encodings) => {
+    const error = await readNames('plans.csv', raw(toExport('Pi\xf1on')), encodings).catch(
+      (thrown) => thrown,
+    );
+    expect(error.message).toMatch(/^Line 2 of plans.csv .+ objectId must stay in UTF-8.+"CSV UTF-8"/);
+    expect(error).not.toBeInstanceOf(EncodingError);
+    expect(await readNames('plans.csv', Buffer.from(toExport('Piñon')), encodings)).toEqual(['Piñon']);
+  },
+);
+
+test('a table with objectId may be in UTF-16 without a mark, if that is named', async () => {
+  const table = Buffer.from(toExport('Piñon'), 'utf16le');
+  expect(await readNames('plans.csv', table, { 'plans.csv': 'utf-16le' })).toEqual(['Piñon']);
+});

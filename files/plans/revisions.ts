@@ -1,0 +1,179 @@
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import type { components } from '../../src/routes/generated/types.ts';
+import { isUndoOf, withoutUndo } from '../change-sets/names.ts';
+import { toPlanPath } from '../writes/send.ts';
+
+type Schemas = components['schemas'];
+
+/**
+ * Reads a path of the API. Returns undefined if there is nothing.
+ *
+ * @param changeToken a write that the answer must include; the result is also undefined if the API lags behind it
+ */
+export type ReadApi = (path: string, changeToken?: string) => Promise<unknown>;
+
+/** A plan at its newest revision, and how that revision was made. */
+export interface NewestPlan extends RevisionSummary {
+  readonly plan: Plan;
+}
+
+export type RevisionSummary = Schemas['RevisionSummary'];
+
+/**
+ * The `Change-Reason` of an import of files from CMS, the federal agency that publishes plan data. Later imports look
+ * for this text in the history, so it must not change.
+ */
+export const cmsReason = 'Imported from the CMS Public Use Files';
+
+/** Whether a revision is a CMS import or its undo, which restores the values of earlier files and is no manual edit. */
+export const isCmsImport = ({ statedByClient }: RevisionSummary): boolean =>
+  withoutUndo(statedByClient?.reason ?? '') === cmsReason;
+
+/** Labels that an import attaches to its writes. They are stored in the history, so they must not change. */
+export type Mark =
+  /** The plan has no manual edits, so a later import needs no earlier revision. */
+  | 'clean'
+  /** The write comes from a table or from JSON, whatever its change set is named. */
+  | 'imported'
+  /** A sync's file has taken over an edit, while the plan keeps other edits, of which the file says nothing. */
+  | 'adopted'
+  /**
+   * Before the import, nobody had confirmed that all plans of this state and year were stored, which tax credits
+   * require. The label tells an undo not to treat the remaining plans as a complete set.
+   */
+  | 'undeclared-market';
+
+export const isCleanCmsImport = (revision: RevisionSummary): boolean =>
+  isCmsImport(revision) && revision.marks?.includes('clean') === true;
+
+/**
+ * Whether a revision is an undo that has `base`, the link to the previous revision. Only such undos are traced back to
+ * the write that they reversed.
+ */
+export const isLinkedUndo = ({ base, statedByClient: { reason = '' } = {} }: RevisionSummary): boolean =>
+  base !== undefined && withoutUndo(reason) !== reason;
+
+export const undoes = (undo: RevisionSummary, { statedByClient, revision }: RevisionSummary): boolean =>
+  revision < undo.revision &&
+  isUndoOf(undo.statedByClient?.changeSet ?? '', statedByClient?.changeSet ?? `${revision}`);
+
+/**
+ * Whether a revision starts a new plan. The `recover` command and the undo of a deletion also write `create` revisions.
+ * But they restore an earlier plan with its edits, so they are excluded.
+ */
+export const isCreation = (revision: RevisionSummary): boolean =>
+  revision.operation === 'create' && revision.copyOf === undefined && !isLinkedUndo(revision);
+
+/**
+ * Whether a history that starts at this revision has all of the plan's edits. That is assumed for a revision without
+ * `base`, the link to its predecessor, since no gap can then be detected.
+ */
+export const isBeginning = (revision: RevisionSummary): boolean =>
+  isCreation(revision) || isCleanCmsImport(revision) || revision.base === undefined;
+
+export { toPlanPath };
+
+/** Reads the revisions of stored plans during one import. */
+export class Revisions {
+  readonly #read: ReadApi;
+  /** Whether a list of revisions was unavailable. All later lists are then empty. */
+  #isHistoryBehind = false;
+
+  constructor(read: ReadApi) {
+    this.#read = read;
+  }
+
+  /** Returns the plan at a revision, by default the newest; undefined if there is none. */
+  async readPlan(objectId: string, revision?: number): Promise<Plan | undefined> {
+    if (revision === undefined) return (await this.#read(toPlanPath(objectId))) as Plan | undefined;
+    return (await this.#readRevision(objectId, revision))?.plan ?? undefined;
+  }
+
+  /** Reads a plan that exists. */
+  async readNewest(objectId: string, revision: number): Promise<NewestPlan> {
+    const found = await this.#readRevision(objectId, revision, '?hasLinks=true');
+    if (found === undefined) return await this.#readUnrecorded(objectId, revision);
+    return { ...found, plan: found.plan as Plan };
+  }
+
+  /** Lists revisions, oldest first, from a start (see `isBeginning`) or a gap. Returns none while the history lags. */
+  async listSinceCreation(newest: NewestPlan): Promise<RevisionSummary[]> {
+    if (isCreation(newest) || isCleanCmsImport(newest) || newest.copyOf === newest.revision) return [newest];
+    const items = await this.#list(newest.plan.objectId, newest.revision);
+    return items.filter(({ revision }) => revision <= newest.revision).reverse();
+  }
+
+  /** Lists the revision `first`, and the later ones that are not mere copies; undefined if the history lacks some. */
+  async listFrom(objectId: string, first: number, newest: number): Promise<RevisionSummary[] | undefined> {
+    const items = (await this.#list(objectId, newest)).reverse();
+    const at = items.findIndex(({ revision }) => revision === first);
+    if (at < 0) return undefined;
+    return items.slice(at).filter(({ revision, copyOf }) => revision === first || copyOf === undefined);
+  }
+
+  /** Builds a stand-in from the stored plan, with an unknown actor, if the history has lost the newest revision. */
+  async #readUnrecorded(objectId: string, revision: number): Promise<NewestPlan> {
+    const plan = await this.readPlan(objectId);
+    if (plan === undefined) throw new ExplainedError(`${objectId} just changed. Try again.`);
+    return {
+      revision,
+      copyOf: revision,
+      base: 0,
+      operation: 'replace',
+      at: '',
+      actor: '',
+      _org: plan._org,
+      plan,
+    };
+  }
+
+  async #readRevision(
+    objectId: string,
+    revision: number,
+    query = '',
+  ): Promise<Schemas['Revision'] | undefined> {
+    const path = `${toPlanPath(objectId)}/revisions/${revision}${query}`;
+    return (await this.#read(path)) as Schemas['Revision'] | undefined;
+  }
+
+  /**
+   * Lists revisions, newest first, back to the plan's creation or to a gap. Returns none while the history lags: it
+   * could lack a colleague's change.
+   */
+  async #list(objectId: string, newest: number): Promise<RevisionSummary[]> {
+    const items: RevisionSummary[] = [];
+    for await (const item of this.#readList(objectId, newest, `ancestorsOf=${newest}&hasChangeSets=true`)) {
+      items.push(item);
+      if (item.operation !== 'create' || item.copyOf !== undefined || item.revision > newest) continue;
+      if (isLinkedUndo(item)) items.push(...(await this.#listFromDeletion(objectId, item)));
+      break;
+    }
+    return this.#isHistoryBehind ? [] : items;
+  }
+
+  /**
+   * Continues the history at the deletion that `undo` reversed. The store forgets a deleted plan, so the undo may have
+   * no link to the deletion, which is found through the undo's change set instead.
+   */
+  async #listFromDeletion(objectId: string, undo: RevisionSummary): Promise<RevisionSummary[]> {
+    for await (const item of this.#readList(objectId, undo.revision, 'hasChangeSets=true'))
+      if (item.operation === 'delete' && undoes(undo, item)) return await this.#list(objectId, item.revision);
+    return [];
+  }
+
+  async *#readList(objectId: string, newest: number, parameters: string): AsyncGenerator<RevisionSummary> {
+    const query = new URLSearchParams(parameters);
+    query.set('limit', '100');
+    while (!this.#isHistoryBehind) {
+      const path = `${toPlanPath(objectId)}/revisions?${query}`;
+      const page = (await this.#read(path, String(newest))) as Schemas['RevisionPage'] | undefined;
+      // A request with a change token makes the API wait for the history to catch up. If it still returns no page, this
+      // flag stops all further requests for lists. Waiting again for each plan would take too long.
+      if (page === undefined) this.#isHistoryBehind = true;
+      yield* page?.items ?? [];
+      if (page?.cursor === undefined) return;
+      query.set('cursor', page.cursor);
+    }
+  }
+}

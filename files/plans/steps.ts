@@ -1,0 +1,282 @@
+/** Turns files into the steps of an import, which the command and the browser then print, write or send. */
+
+import { count } from '../../src/lib/count.ts';
+import { groupBy } from '../../src/lib/group-by.ts';
+import { inGroups } from '../../src/lib/groups.ts';
+import { listVariantIds } from '../../src/plan/id.ts';
+import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
+import { listSoldCounties } from '../../src/plan/rates/stated-rates.ts';
+import { ActuarialValues } from './actuarial-values.ts';
+import { PriceNotes } from './catalog/price-notes.ts';
+import { UpdateWarnings } from './catalog/update-warnings.ts';
+import { CorrectedFiles } from './corrected-files.ts';
+import { decide, decideNew, toIdentical } from './decide.ts';
+import { type Decision, isWritten, maxConcurrent, type Rules, type StoredPlans } from './decision.ts';
+import {
+  type Declaration,
+  Declarations,
+  findMarket,
+  type MarketName,
+  type Scope,
+  toWithdrawal,
+} from './declarations.ts';
+import type { Difference } from './landscape/check.ts';
+import type { Finding, Item, MarketFact, Origin, ReadOptions } from './layout.ts';
+import type { PlanFiles } from './layouts.ts';
+import { MarketSources } from './sources.ts';
+import { SplitVariants } from './split-variants.ts';
+import { mergeStated, type StatedPlan } from './stated-plan.ts';
+import { stopAtDoubts, stopped } from './stop-at-doubts.ts';
+import { UndeclaredMarkets } from './undeclared-markets.ts';
+import { type CurrentPlans, settlePlan, toPlanId } from './whole-plan.ts';
+
+export type Step =
+  | Finding
+  | Difference
+  | { readonly kind: 'decision'; readonly decision: Decision }
+  /**
+   * Ends the import, because a stored market (one state and year) would lose much of its data or change sharply, and
+   * `rules.removesMissing` does not allow that.
+   */
+  | { readonly kind: 'refusal'; readonly text: string }
+  /**
+   * Clears part of a market's declaration. It must be sent before the decisions that follow. A market's declaration is
+   * its stored metadata, such as the list of plans on which tax credits are based.
+   */
+  | { readonly kind: 'withdrawal'; readonly declaration: Declaration }
+  /** Sets part of a market's declaration. It must be sent after all plans are written. */
+  | { readonly kind: 'declaration'; readonly declaration: Declaration };
+
+export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needsPlan'> {
+  readonly scope: Scope;
+  /** Whether the user has confirmed that implausible values are correct. */
+  readonly isConfirmed: boolean;
+  /** Undefined if the plans are only converted. */
+  readonly stored: StoredPlans | undefined;
+  /** How to change stored plans; undefined if they stay as they are. */
+  readonly rules: Rules | undefined;
+  /**
+   * Reads a plan's other variants, to propagate a table's changes to them. If absent, only rates are propagated. A
+   * plan's variants are its versions with different cost sharing, each stored under its own ID.
+   */
+  readonly followers?: CurrentPlans | undefined;
+  /** The states and years that a lone file of ZIP codes applies to, if stored plans cannot be listed. */
+  readonly markets?: readonly Omit<MarketName, 'org'>[];
+  /** Whether the caller compares a plan's variants and shows the `remarks`, so that no step needs to. */
+  readonly isReviewed?: boolean;
+  /** Returns the IDs of the stored plans that the caller shows as missing, so that no warning repeats them. */
+  readonly listShownMissing?: () => Promise<readonly string[]>;
+  /** Called with the number of plans, if the files list them first. */
+  readonly onTotal?: (plans: number) => void;
+  /** Called before CMS files are read. */
+  readonly onOrigin?: (origin: Origin) => void;
+}
+
+/** Reads the files from the beginning. Changes nothing. */
+export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncGenerator<Step> {
+  const { org, states, needsPlan, scope, stored, rules, isReviewed } = options;
+  const changeable = rules === undefined ? undefined : stored;
+  const corrections = new CorrectedFiles(org, stored, rules, scope);
+  const items = files.read({
+    org,
+    states,
+    needsPlan,
+    hasStore: stored !== undefined,
+    listStored: changeable?.list?.bind(changeable),
+    onMarkets: (selection) => stored?.expect?.(selection),
+    readPlan: changeable && ((objectId, revision) => changeable.revisions.readPlan(objectId, revision)),
+    preview: async (plan) => (await decidePlan(plan, options, corrections)).plan,
+  });
+  const declarations = new Declarations(scope);
+  const sources = new MarketSources(org, stored);
+  const undeclared = new UndeclaredMarkets(stored);
+  const withdrawn = new Set<MarketName>();
+  const splitVariants = new SplitVariants();
+  const actuarialValues = new ActuarialValues();
+  const priceNotes = files.columns && new PriceNotes();
+  const updateWarnings = files.columns && new UpdateWarnings(files.columns, changeable, options);
+  const unplaced: string[] = [];
+  const totals = { facts: 0, listed: 0, plans: 0, withPremiums: 0, counties: new Set<string>() };
+
+  async function* withdrawMarket(decision: Decision): AsyncGenerator<Step> {
+    for (const declaration of await sources.add(decision)) yield { kind: 'withdrawal', declaration };
+    const market = [decision.plan, decision.former]
+      .map((plan) => plan && declarations.findWhole(plan))
+      .find(Boolean);
+    if (market === undefined || !isWritten(decision) || withdrawn.has(market)) return;
+    withdrawn.add(market);
+    yield { kind: 'withdrawal', declaration: toWithdrawal(market) };
+  }
+
+  for await (const item of decideAll(stopAtDoubts(items, options.isConfirmed), options, corrections)) {
+    if (item.kind === 'origin') {
+      sources.origin = item;
+      options.onOrigin?.(item);
+      continue;
+    }
+    if (isFact(item)) {
+      totals.facts++;
+      declarations.addFact(org, item);
+      if (item.kind !== 'listing') continue;
+      totals.listed += item.plans.length;
+      options.onTotal?.(totals.listed + corrections.absent.length);
+      continue;
+    }
+    if (item.kind !== 'decision') {
+      yield item;
+      if (item.kind === 'refusal' || item === stopped) return;
+      continue;
+    }
+    const decision = await undeclared.mark(item.decision);
+    const plan = decision.plan ?? decision.former ?? decision.held;
+    if (states !== undefined && plan !== undefined && !states.has(plan.state ?? '')) continue;
+    if (plan === undefined || (findMarket(plan) === undefined && countsTowardBenchmark(findKind(plan))))
+      unplaced.push(decision.label);
+    if (plan !== undefined) declarations.addPlan(plan);
+    yield* withdrawMarket(decision);
+    if (!isReviewed) {
+      yield* listRemarks(decision);
+      splitVariants.add(decision);
+    }
+    actuarialValues.add(decision);
+    priceNotes?.add(decision);
+    updateWarnings?.add(decision);
+    totals.plans++;
+    if (decision.plan?.premiums?.length) {
+      totals.withPremiums++;
+      for (const county of listSoldCounties(decision.plan)) totals.counties.add(county);
+    }
+    yield { kind: 'decision', decision };
+  }
+
+  for (const group of inGroups(corrections.absent, maxConcurrent)) {
+    for (const found of await Promise.all(group.map((each) => corrections.withdraw(...each)))) {
+      if (found === undefined) continue;
+      const decision = await undeclared.mark(found);
+      yield* withdrawMarket(decision);
+      if (!isReviewed) yield* listRemarks(decision);
+      yield { kind: 'decision', decision };
+    }
+  }
+
+  yield* splitVariants.list();
+  const checked = await sources.end(scope === 'extract');
+  if (states !== undefined && totals.plans + totals.facts + checked.declarations.length === 0)
+    yield { kind: 'gap', text: `The files have no plans for ${[...states].join(', ')}.` };
+  if (totals.withPremiums > 0) {
+    const plans = `${totals.withPremiums.toLocaleString('en-US')} of ${count(totals.plans, 'plan')}`;
+    yield {
+      kind: 'note',
+      text: `Premiums: ${plans}, in ${count(totals.counties.size, 'county', 'counties')}.`,
+    };
+  }
+  yield* actuarialValues.list();
+  yield* priceNotes?.list() ?? [];
+  yield* updateWarnings?.list(options.listShownMissing) ?? [];
+  yield* checked.findings;
+  if (declarations.lacksYears) {
+    const markets = stored?.list?.({ state: declarations.zipCodeStates }) ?? options.markets ?? [];
+    for await (const { state, planYear } of markets)
+      if (state !== undefined && planYear !== undefined) declarations.addMarket({ org, state, planYear });
+  }
+  if (declarations.lacksYears)
+    yield { kind: 'gap', text: "ZIP codes are stored with a year's plans. Import them with the plan files." };
+  // A plan without a readable state could belong to any market. So no market can be declared to have all its plans.
+  const isUncertain = scope === 'whole' && unplaced.length > 0;
+  if (isUncertain) {
+    const text = `No market is declared whole, because ${unplaced[0]} cannot be read or has no state (${count(unplaced.length, 'plan')} in all).`;
+    yield { kind: 'gap', text };
+  }
+  for (const declaration of declarations.list())
+    if (!isUncertain || declaration.body.benchmarkPlans === undefined)
+      yield { kind: 'declaration', declaration };
+  for (const declaration of checked.declarations) yield { kind: 'declaration', declaration };
+}
+
+const isFact = (item: Step | MarketFact): item is MarketFact =>
+  item.kind === 'listing' || item.kind === 'zip-counties' || item.kind === 'renewals';
+
+const listRemarks = ({ label, remarks = [] }: Decision): Finding[] =>
+  remarks.map((remark) => ({ kind: 'note', text: `${label}: ${remark}.` }));
+
+function decidePlan(
+  plan: StatedPlan,
+  { stored, rules, isConfirmed }: StepOptions,
+  corrections: CorrectedFiles,
+  compares = false,
+): Promise<Decision> {
+  const merging = { isConfirmed, isWhole: corrections.isWhole(plan.objectId) };
+  return stored === undefined || rules === undefined
+    ? decideNew(plan, stored, compares, merging)
+    : decide(plan, stored, { ...rules, ...merging });
+}
+
+/**
+ * Replaces each plan with the decision about it. All listings come before the first plan. Items keep their order,
+ * except for the variants that a table may change: they can be anywhere in the table, so they come last, grouped by
+ * plan.
+ */
+async function* decideAll(
+  items: AsyncIterable<Item>,
+  options: StepOptions,
+  corrections: CorrectedFiles,
+): AsyncGenerator<Step | MarketFact | Origin> {
+  // An import that declares markets compares each plan with the stored one, so that an unchanged plan does not clear
+  // its market's declaration. Other imports can skip those reads.
+  let hasMarkets = options.scope === 'whole';
+  // The revisions, by `objectId`, of stored plans that the market comparison has already found identical to the files.
+  const identical = new Map<string, number | undefined>();
+  const compare = async (stated: StatedPlan) => {
+    const decision = await decidePlan(stated, options, corrections);
+    if (decision.isIdentical) identical.set(stated.objectId, decision.revision);
+    return decision;
+  };
+  const recall = (stated: StatedPlan) => {
+    const revision = identical.get(stated.objectId);
+    if (revision === undefined) return undefined;
+    const { plan, cells } = mergeStated(stated, undefined, {
+      isConfirmed: options.isConfirmed,
+      isWhole: true,
+    });
+    return plan && toIdentical(plan, revision, cells);
+  };
+  const toStep = async (item: Item): Promise<Step | MarketFact | Origin> => {
+    if (item.kind !== 'plan') return item;
+    const decision = recall(item.plan) ?? (await decidePlan(item.plan, options, corrections, hasMarkets));
+    return { kind: 'decision', decision };
+  };
+  const variants: StatedPlan[] = [];
+  let group: Item[] = [];
+  for await (const item of items) {
+    if (item.kind === 'listing') {
+      hasMarkets = true;
+      group.push(...(await corrections.add(item, compare)));
+    } else if (item.kind === 'origin' || item.kind === 'renewals' || item.kind === 'zip-counties')
+      corrections.learn(item);
+    const refusal = item.kind === 'plan' ? corrections.refuse() : undefined;
+    if (refusal !== undefined) {
+      yield* await Promise.all(group.map(toStep));
+      yield { kind: 'refusal', text: refusal };
+      return;
+    }
+    const mayChange = options.stored !== undefined && item.kind === 'plan' && !item.plan.isPublished;
+    // A sync writes all plans or none, so its variants need not wait for each other in memory.
+    if (
+      mayChange &&
+      !options.rules?.isSync &&
+      listVariantIds(item.plan.objectId).includes(item.plan.objectId)
+    )
+      variants.push(item.plan);
+    else group.push(item);
+    if (group.length < maxConcurrent) continue;
+    yield* await Promise.all(group.map(toStep));
+    group = [];
+  }
+  yield* await Promise.all(group.map(toStep));
+  for (const stated of groupBy(variants, ({ objectId }) => listVariantIds(objectId).join()).values()) {
+    const decided = await Promise.all(stated.map((each) => decidePlan(each, options, corrections, true)));
+    for (const plan of groupBy(decided, toPlanId).values())
+      for (const decision of await settlePlan(plan, stated, options.followers))
+        yield { kind: 'decision', decision };
+  }
+}

@@ -1,0 +1,18 @@
+/** One plan, a comparison, how to enroll, and the list as a workbook. They are a script of their own, so that the first results arrive sooner. */
+import type { Components } from '../../../web/ui/view-components.ts';
+import { Compare } from './compare/compare.tsx';
+import { EnrollView } from './enroll/enroll-view.tsx';
+import { IncomeView } from './income/income-view.tsx';
+import { PlanView } from './plan/plan.tsx';
+
+export const components: Components<'details'> = {
+  compare: Compare,
+  income: IncomeView,
+  enroll: EnrollView,
+  plan({ query }) {
+    const id = query.get('plan') ?? '';
+    return <PlanView key={id} query={query} id={id} />;
+  },
+};
+
+export { toOfferSheets } from './finder/offers-workbook.ts';

@@ -1,0 +1,36 @@
+import { expect, test } from 'bun:test';
+import { parseQuery } from '../../../../web/address/query.ts';
+import { readShopper } from '../../address/shopper.ts';
+import { changeAge, restorePerson, toAnswers, toShopper } from './answers.ts';
+
+const query = parseQuery(
+  'zipCode=77004&age=42&age=40&age=12&income=90000.5&pastUse=0_low&usesTobacco=1&drug=1_617318&jobOffer=1_100_400',
+);
+const before = readShopper(query);
+
+/** Applies steps to the form, and sends it. */
+function send(...steps) {
+  const answers = toAnswers(query);
+  for (const step of steps) Object.assign(answers, step(answers));
+  return toShopper(answers, before);
+}
+const type = (index, age) => (answers) => changeAge(answers, index, age);
+const [you, spouse, child] = before.people;
+
+test('a form that is sent as it was opened changes nothing', () => {
+  expect(send()).toEqual(before);
+});
+
+test('a person whose age is cleared goes with their answers and their job, and nobody inherits them', () => {
+  expect(send(type(1, ''))).toEqual({ ...before, people: [you, child], jobOffer: undefined });
+  const people = [you, { age: 35, care: [] }, child];
+  expect(send(type(1, ''), type(1, '35'))).toEqual({ ...before, people, jobOffer: undefined });
+});
+
+test('a corrected age keeps the answers, also if it was cleared and the shopper asks for them', () => {
+  const corrected = { ...before, people: [you, { ...spouse, age: 41 }, child] };
+  expect(send(type(1, '4'), type(1, '41'))).toEqual(corrected);
+  expect(send(type(1, ''), type(1, '41'), restorePerson)).toEqual(corrected);
+  expect(send(type(1, ''), restorePerson)).toEqual(before);
+  expect(send(type(0, ''), type(0, '42'))).toEqual(before);
+});

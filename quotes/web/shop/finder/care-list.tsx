@@ -1,0 +1,121 @@
+import type { Care } from '../../../../src/plan/types.ts';
+import { say, t, toServiceName } from '../../../../web/messages/language.ts';
+import { readAmount, toAmountAttributes } from '../../../../web/ui/amount.ts';
+import { findDefaultPrice } from '../../../rules/care/care-years.ts';
+import { findTypicalPrice } from '../../../rules/care/typical-prices.ts';
+import { onFirstTap } from '../../ui/first-tap.ts';
+
+/** A person's own list of care. A service counts as soon as it is chosen, so there is no button to forget. */
+export function CareList(props: {
+  readonly entries: readonly Care[];
+  readonly planYear: number;
+  readonly onChange: (entries: readonly Care[]) => void;
+}) {
+  const { entries, planYear, onChange } = props;
+  return (
+    <>
+      <ul>
+        {/* The last row is empty. It keeps its key when it gets a service, and so the focus. */}
+        {[...entries, undefined].map((entry, index) => (
+          <CareRow
+            key={index}
+            entry={entry}
+            planYear={planYear}
+            onChange={(...changed) => onChange(entries.toSpliced(index, 1, ...changed))}
+          />
+        ))}
+      </ul>
+      {entries.length > 0 && (
+        <small>{t('A price that we fill in is only a rough guide. Change it if you know yours.')}</small>
+      )}
+    </>
+  );
+}
+
+interface RowProps {
+  readonly planYear: number;
+  /** Without an entry, it removes the row. */
+  readonly onChange: (...entry: Care[]) => void;
+}
+
+const toName = (service: string): string =>
+  service === 'insulin' ? t('Insulin, priced as a preferred brand drug') : toServiceName(service);
+
+function CareRow({ entry, planYear, onChange }: RowProps & { readonly entry: Care | undefined }) {
+  const choose = (service: string) => {
+    const price = findTypicalPrice(service, planYear);
+    onChange({ service, count: entry?.count ?? 1, ...(price !== undefined && { price }) });
+  };
+  const isListed = say.services.some(({ code }) => code === entry?.service);
+  return (
+    <li class="entry">
+      <label>
+        {entry ? t('Service') : t('More care')}
+        <select value={entry?.service ?? ''} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+          {!isListed && (
+            <option value={entry?.service ?? ''}>
+              {entry ? toName(entry.service) : t('Choose a service')}
+            </option>
+          )}
+          {say.services.map(({ code, name }) => (
+            <option key={code} value={code}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      {entry && <Amounts {...{ entry, planYear, onChange }} />}
+    </li>
+  );
+}
+
+/** A field with a `value` would lose what is being typed whenever new plans arrive. */
+const showUnlessFocused = (amount: number | undefined) => (input: HTMLInputElement | null) => {
+  if (input !== null && input !== document.activeElement) input.value = `${amount ?? ''}`;
+};
+
+function Amounts({ entry, planYear, onChange }: RowProps & { readonly entry: Care }) {
+  const { service, count = 1, price = findDefaultPrice(service, planYear) } = entry;
+  const name = toName(service);
+  const change = (property: 'count' | 'price', input: HTMLInputElement) => {
+    const value = property === 'price' ? readAmount(input.value) : input.valueAsNumber;
+    if (input.reportValidity()) onChange({ ...entry, [property]: value });
+  };
+  return (
+    <>
+      {price === undefined && (
+        <small>
+          {t(
+            'We have no typical price for this. Ask the provider’s office, or look at an earlier bill or explanation of benefits.',
+          )}
+        </small>
+      )}
+      <label>
+        <span class="hide">{name}: </span>
+        {t('Times a year')}
+        <input
+          type="number"
+          required
+          min={0}
+          max={1_000}
+          ref={showUnlessFocused(count)}
+          onChange={({ currentTarget }) => change('count', currentTarget)}
+        />
+      </label>
+      <label>
+        <span class="hide">{name}: </span>
+        {t('Full price, $')}
+        <input
+          {...toAmountAttributes()}
+          required
+          ref={showUnlessFocused(price)}
+          onChange={({ currentTarget }) => change('price', currentTarget)}
+        />
+      </label>
+      <button type="button" class="plain" onClick={onFirstTap(() => onChange())}>
+        {t('Remove')}
+        <span class="hide"> {name}</span>
+      </button>
+    </>
+  );
+}

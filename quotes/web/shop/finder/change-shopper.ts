@@ -1,0 +1,7 @@
+import type { Changes } from '../../../../web/address/query.ts';
+import { navigate, readQuery, toHref } from '../../../../web/navigation/location.ts';
+import { readShopper, type Shopper, writeAnswers } from '../../address/shopper.ts';
+
+/** Applies a changed shopper, and goes back to the first page of plans. */
+export const changeShopper = (shopper: Shopper, changes: Changes = {}): void =>
+  navigate(toHref({ ...changes, ...writeAnswers(readShopper(readQuery()), shopper), page: '' }));

@@ -1,0 +1,38 @@
+/**
+ * A patch or an edit shows which amounts have changed. So it can also drop a text that `hasStaleText` must keep, such as
+ * one that cannot be read.
+ */
+import type { Plan } from '../types.ts';
+import { type Price, writePrice } from './cost-sharing.ts';
+import { hasAmount, hasStaleText } from './stale-texts.ts';
+
+const toAmounts = ({ covered = true, copay, coinsurance, per, deductibleApplies = 'no' }: Price): string =>
+  `${covered} ${copay} ${coinsurance} ${per} ${deductibleApplies}`;
+
+/** Whether a text can be read, and says what the amounts do. */
+function isTrue({ covered = true, copay, coinsurance, per, deductibleApplies = 'no', text }: Price): boolean {
+  // As `readPrice` returns it, without undefined properties.
+  const price: Price = JSON.parse(JSON.stringify({ copay, coinsurance, per, deductibleApplies, text }));
+  return covered && hasAmount(price) && writePrice(price).filter(Boolean).join('; ') === text;
+}
+
+/** Amounts that are added to a text alone are taken to be its meaning. */
+const isOutdated = (before: Price | undefined, after: Price): boolean =>
+  before?.text !== undefined &&
+  before.text === after.text &&
+  (hasAmount(before) || before.covered !== after.covered) &&
+  toAmounts(before) !== toAmounts(after) &&
+  !isTrue(after);
+
+/** Removes from `after` each text that is stale, or whose amounts have changed without it. */
+export function dropOutdatedTexts(before: Plan, after: Plan): void {
+  const former = new Map(before.benefits?.map((benefit) => [benefit.objectId, benefit]));
+  for (const benefit of after.benefits ?? []) {
+    const old = former.get(benefit.objectId);
+    if (hasStaleText(benefit) || isOutdated(old, benefit)) Reflect.deleteProperty(benefit, 'text');
+    for (const tier of benefit.otherTiers ?? []) {
+      const oldTier = old?.otherTiers?.find((each) => each.tier === tier.tier);
+      if (hasStaleText(tier) || isOutdated(oldTier, tier)) Reflect.deleteProperty(tier, 'text');
+    }
+  }
+}
