@@ -1,6 +1,7 @@
 /**
  * The yearly figures that limit a plan's design, as of December 27, 2026. Add each new year when it is published; a year
- * that is missing skips the checks that need them. They are apart from `subsidy/law.ts`, which every shopper downloads.
+ * that is missing skips the checks that need them. They are apart from `quotes/rules/subsidy/law.ts`,
+ * which every shopper downloads.
  */
 
 /** In dollars for one person. A family's amounts are twice these (45 CFR 156.130(a)(2), 26 USC 223(c)(2)(A)). */

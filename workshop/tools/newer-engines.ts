@@ -27,7 +27,7 @@ export function newerEngines(name: EngineSet, path = ''): Tool {
 
 /**
  * A Redis for the tests with Sentinels, if the installed one is too old for those. Without micromamba there is none, and
- * `test/support/group-redis.ts` decides what becomes of these tests.
+ * `test/support/group-path.ts` decides what becomes of these tests.
  */
 export const groupRedis: Tool = {
   provide: async (surroundings) =>

@@ -28,7 +28,7 @@ export function PlanRow(props: {
   readonly isBeforeCredit?: boolean;
   /** Gives the premium to the cent. */
   readonly isExact?: boolean;
-  /** The row's key for `navigation/place.ts`. */
+  /** The row's key for `web/navigation/place.ts`. */
   readonly place?: string;
   /** Goes below the price. */
   readonly action?: ComponentChildren;

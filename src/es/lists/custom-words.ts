@@ -5,7 +5,7 @@ import { skipTimestamps } from '../timestamp-words.ts';
 import { anyOf, nameHas, nameIs } from './clauses.ts';
 
 /**
- * The original words of a search text, before `reading/` parsed it into filters. The object is empty if the text is
+ * The original words of a search text, before `phrases/` parsed it into filters. The object is empty if the text is
  * searched without parsing.
  */
 export interface CustomWords {

@@ -130,7 +130,7 @@ const sharedLimitNames = {
   aggregations: 'aggregations in a search',
 } as const;
 
-/** Fault codes for the limits that simplifying a text search can help with (`plan-search/simplifications.ts`). */
+/** Fault codes for the limits that simplifying a text search can help with (`elastic/simplifications.ts`). */
 const codesOfLimits: Partial<Record<keyof typeof sharedLimitNames, OwnCode>> = {
   patterns: 'costly-pattern',
   patternBytes: 'costly-pattern',
@@ -161,7 +161,7 @@ export class Compilation {
   findsPlans: boolean;
   advice: readonly Advice[] = [];
   readonly entries: EntryUse[] = [];
-  /** Whether the search came through `plan-search/`, and so finds only plans. */
+  /** Whether the search came through `elastic/`, and so finds only plans. */
   readonly isPlanSearch: boolean;
   readonly #used = {
     clauses: 0,

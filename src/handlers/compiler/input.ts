@@ -1,5 +1,5 @@
 /**
- * The input of the search compiler in this folder: a `SearchRequest` with extra options, which only `plan-search/` sets
+ * The input of the search compiler in this folder: a `SearchRequest` with extra options, which only `elastic/` sets
  * when it translates a request to `/v1/elastic`. The options are not in the OpenAPI contract, because no client
  * may send them. `workshop/write-search-input.ts` derives its schema, which also allows paths such as
  * `custom.starRating` (see `es/parts.ts`).
