@@ -1,7 +1,6 @@
-/** The review of a spreadsheet's columns in the terminal, for `census` and `renewals`. `import` uses its parts. */
+/** The review of a spreadsheet's columns in the terminal, and the options that correct it. */
 
 import {
-  addSaved,
   type Correction,
   ignore,
   parseSaved,
@@ -9,21 +8,16 @@ import {
 } from '../../files/columns/corrections.ts';
 import {
   describeLayout,
-  describeLeftOut,
   describeReading,
-  type LeftOut,
   type Review,
-  ReviewError,
   type ReviewedColumn,
 } from '../../files/columns/review.ts';
 import { readChunks, readText } from '../../files/text/decode.ts';
-import type { Corrections } from '../../quotes/people-files/census/open-census.ts';
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { table } from '../../src/lib/terminal/print.ts';
-import { encodingOption, offerEncodings, readEncoding } from '../encoding.ts';
 import { userPath } from '../user-path.ts';
 
 export const reviewOptions = {
@@ -44,39 +38,7 @@ export const reviewOptions = {
   },
 } as const satisfies Options;
 
-/** The options with which `census` and `renewals` read their file. */
-export const fileOptions = { ...reviewOptions, ...encodingOption } as const;
-
-const maxPrinted = 20;
 const maxCellLength = 40;
-
-/** Reads a file with the user's corrections, prints how it was read, and saves the corrections if they suffice. */
-export async function readWithReview<Read extends { review: Review; leftOut: readonly LeftOut[] }>(
-  values: Values<typeof fileOptions>,
-  read: (corrections: Corrections) => Promise<Read>,
-): Promise<Read> {
-  const given = listCorrections(values, 'Medical=coverage', 'Status:LOA=Active');
-  const saved = await readSaved(values.corrections);
-  const result = await read({ given, saved, encoding: readEncoding(values.encoding) }).catch((cause) => {
-    if (!(cause instanceof ReviewError)) offerEncodings(cause);
-    printLines(describeColumns(cause.review));
-    throw new ExplainedError(
-      [cause.message, ...listRemedies(cause.review, true)].map(toPrintable).join('\n'),
-      {
-        cause,
-      },
-    );
-  });
-  const { review, leftOut } = result;
-  printLines([
-    ...describeColumns(review),
-    ...(leftOut.length > 0 ? ['Left out:', ...shorten(leftOut.map(describeLeftOut)).map(indent)] : []),
-    ...listRemedies(review, false),
-  ]);
-  if (values.corrections !== undefined && given.length > 0)
-    await writeSaved(values.corrections, addSaved(saved, review));
-  return result;
-}
 
 /** Reads the file of `--corrections`, which need not exist yet. */
 export async function readSaved(path: string | undefined): Promise<SavedCorrections[]> {
@@ -115,7 +77,7 @@ export function listCorrections(
   return [...columns, ...values.ignore.map((header) => ({ header, meaning: ignore })), ...cells];
 }
 
-const indent = (line: string): string => `  ${line}`;
+export const indent = (line: string): string => `  ${line}`;
 
 export function describeColumns(
   { file, layout, columns, usesSaved }: Review,
@@ -166,9 +128,4 @@ export function listRemedies({ columns }: Review, hasStopped: boolean): string[]
 /** Prints to standard error. Whatever a spreadsheet says stays text. */
 export function printLines(lines: readonly string[]): void {
   for (const line of lines) console.error(toPrintable(line));
-}
-
-export function shorten(lines: readonly string[]): readonly string[] {
-  const more = lines.length - maxPrinted;
-  return more > 0 ? [...lines.slice(0, maxPrinted), `The workbook lists ${more} more.`] : lines;
 }

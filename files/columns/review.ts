@@ -1,8 +1,6 @@
 /** How a file's columns were read, for the user to check and correct. */
 
-import { meanings } from '../../quotes/people-files/census/vocabulary/headers.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { type SavedCorrections, toPlain } from './corrections.ts';
+import type { SavedCorrections } from './corrections.ts';
 
 export interface ReviewedValue {
   readonly text: string;
@@ -39,23 +37,6 @@ export interface Review extends SavedCorrections {
   readonly mayHaveSecrets?: boolean;
 }
 
-/** Someone who is in the file, but not in the result. */
-export interface LeftOut {
-  readonly row: number;
-  readonly name: string;
-  readonly reason: string;
-}
-
-/** The file has a table, but cannot be used as it was read. A correction may help. */
-export class ReviewError extends ExplainedError {
-  readonly review: Review;
-
-  constructor(message: string, review: Review) {
-    super(message);
-    this.review = review;
-  }
-}
-
 export function describeReading({ meaning, source, question }: ReviewedColumn): string {
   if (question !== undefined) return 'needs your decision';
   if (meaning === undefined) return source === 'correction' ? 'ignored, as you chose' : 'not used';
@@ -66,26 +47,3 @@ export function describeReading({ meaning, source, question }: ReviewedColumn): 
 }
 
 export const describeLayout = (layout: string): string => `Recognized as an export from ${layout}.`;
-
-export const describeLeftOut = ({ row, name, reason }: LeftOut): string =>
-  `Row ${row}${name && `, ${name}`}: ${reason}.`;
-
-/** Returns a line for each column and each corrected value, for a workbook. It quotes no cells of other people. */
-export function listReadings({ layout, columns, corrections }: Review): (readonly [string, string])[] {
-  // Next to the clients who lose their credit, a header such as `Citizenship` would tell why.
-  const hidden = columns.flatMap(({ header, meaning }) =>
-    meaning?.endsWith(meanings.creditEligibility.label) ? toPlain(header) : [],
-  );
-  const isShown = ({ header }: { readonly header: string }) => !hidden.includes(toPlain(header));
-  return [
-    ...(layout === undefined ? [] : [['Layout', describeLayout(layout)] as const]),
-    ...columns
-      .filter(isShown)
-      .map((column) => ['Column', `${column.header}: ${describeReading(column)}`] as const),
-    ...corrections
-      .filter(isShown)
-      .flatMap(({ header, value, meaning }) =>
-        value === undefined ? [] : [['Correction', `${header}: "${value}" is read as "${meaning}"`] as const],
-      ),
-  ];
-}

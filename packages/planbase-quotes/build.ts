@@ -14,7 +14,7 @@ const bundled = ['ajv/LICENSE', 'ajv-formats/LICENSE', 'jsonc-parser/LICENSE.md'
 await rm(out, { recursive: true, force: true });
 await Bun.build({ entrypoints: [entry], outdir: out, target: 'browser', format: 'esm' });
 
-const { outputText } = ts.transpileDeclaration(await Bun.file(entry).text(), {});
+const { outputText } = ts.transpileDeclaration(await read('quotes/published/open-markets.ts'), {});
 await Bun.write(
   join(out, 'index.d.ts'),
   outputText.replace('../../src/routes/generated/types.ts', './contract.js'),

@@ -1,5 +1,5 @@
 import { apiOptions } from '../../../cli/commands/api-options.ts';
-import { fileOptions, printLines, readWithReview, shorten } from '../../../cli/import/review-columns.ts';
+import { printLines } from '../../../cli/import/review-columns.ts';
 import { readAmount, readDay, readNumber } from '../../../files/sheets/cells.ts';
 import { defineCommand, UsageError, type Values } from '../../../src/commands/command.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
@@ -20,6 +20,7 @@ import {
 import { type Terms, toGroupRequest } from '../../people-files/census/terms.ts';
 import { describeRefusal } from '../../people-files/refusals.ts';
 import { openFiles } from '../census/files.ts';
+import { fileOptions, readWithReview, shorten } from '../census/review.ts';
 import { fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 
 const options = {

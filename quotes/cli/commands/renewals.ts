@@ -1,5 +1,5 @@
 import { apiOptions } from '../../../cli/commands/api-options.ts';
-import { fileOptions, printLines, readWithReview, shorten } from '../../../cli/import/review-columns.ts';
+import { printLines } from '../../../cli/import/review-columns.ts';
 import { defineCommand, UsageError } from '../../../src/commands/command.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { onInterrupt } from '../../../src/lib/terminal/interrupt.ts';
@@ -16,6 +16,7 @@ import {
 } from '../../people-files/book/report.ts';
 import { describeRefusal } from '../../people-files/refusals.ts';
 import { openFiles } from '../census/files.ts';
+import { fileOptions, readWithReview, shorten } from '../census/review.ts';
 import { fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 
 const options = {

@@ -1,12 +1,12 @@
 /** An export has a row for each policy that a client ever had. This keeps each person's current medical one. */
 
 import { toPlain } from '../../../files/columns/corrections.ts';
-import type { LeftOut } from '../../../files/columns/review.ts';
 import { textOf } from '../../../files/sheets/row.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { adultAge, independentAge } from '../../../src/plan/rating/household.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { findDeparture } from '../census/eligibility.ts';
+import type { LeftOut } from '../census/review.ts';
 import { readCoverage } from '../census/values.ts';
 import { comparePeople } from '../people/compare-people.ts';
 import { createPeopleIndex } from '../people/people-index.ts';

@@ -1,11 +1,12 @@
 /** Reads a broker's list of clients from a CSV file or a workbook, with the reader and the review of a census. */
 
-import { describeLeftOut, type LeftOut, type Review } from '../../../files/columns/review.ts';
+import type { Review } from '../../../files/columns/review.ts';
 import type { NamedFile } from '../../../files/text/decode.ts';
 import { findDeparture } from '../census/eligibility.ts';
 import type { Family } from '../census/families.ts';
 import { statusMask } from '../census/immigration.ts';
 import { type Corrections, openCensus } from '../census/open-census.ts';
+import { describeLeftOut, type LeftOut } from '../census/review.ts';
 import type { Client } from './client.ts';
 import { readContact } from './contact.ts';
 import { checkCoveredCount } from './covered-count.ts';

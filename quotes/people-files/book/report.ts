@@ -1,6 +1,5 @@
 /** A book's renewals in words, and as the sheets of a workbook. */
 
-import { describeLeftOut, listReadings } from '../../../files/columns/review.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../../files/sheets/sheet.ts';
 import { count } from '../../../src/lib/count.ts';
 import { findNow } from '../../../src/lib/days.ts';
@@ -16,6 +15,7 @@ import {
 import type { Note } from '../../../src/plan/types.ts';
 import { nameMonths } from '../../rules/care/months.ts';
 import { isCreditEligible } from '../../rules/subsidy/applicants.ts';
+import { describeLeftOut, listReadings } from '../census/review.ts';
 import { findHiosId } from '../census/values.ts';
 import {
   describeClient,

@@ -8,7 +8,7 @@ import {
   type SavedCorrections,
   toPlain,
 } from '../../../files/columns/corrections.ts';
-import { type Review, ReviewError } from '../../../files/columns/review.ts';
+import type { Review } from '../../../files/columns/review.ts';
 import { textOf } from '../../../files/sheets/row.ts';
 import { explainQuotedLines } from '../../../files/sheets/stray-quotes.ts';
 import { listWarnings, openTables } from '../../../files/sheets/table.ts';
@@ -18,6 +18,7 @@ import { CensusRow } from './census-row.ts';
 import { type CensusTable, openCensusTable } from './census-table.ts';
 import { type Column, listMeanings, type Purpose, readMeaning, toLabel } from './columns.ts';
 import { findCensusHeader } from './header-rows.ts';
+import { ReviewError } from './review.ts';
 import { reviewColumn } from './review-column.ts';
 import { createHider, type Hide } from './secrets.ts';
 

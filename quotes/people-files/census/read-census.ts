@@ -1,6 +1,6 @@
 /** Reads an employer's census from a CSV file or a workbook, and puts dependents with their employees. */
 
-import type { LeftOut, Review } from '../../../files/columns/review.ts';
+import type { Review } from '../../../files/columns/review.ts';
 import { skipExamples } from '../../../files/sheets/joined-tables.ts';
 import type { NamedFile } from '../../../files/text/decode.ts';
 import { independentAge } from '../../../src/plan/rating/household.ts';
@@ -13,6 +13,7 @@ import { type Family, findFamilies, isIdentified } from './families.ts';
 import { choosePay } from './hourly.ts';
 import { readOfferCells } from './offer-cells.ts';
 import { type Corrections, type OpenCensus, openCensus } from './open-census.ts';
+import type { LeftOut } from './review.ts';
 import type { Coverage, Relationship } from './values.ts';
 
 export interface CensusEmployee {

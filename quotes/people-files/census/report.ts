@@ -1,6 +1,5 @@
 /** A group quote with the names of its census, as the sheets of a workbook. */
 
-import { describeLeftOut, listReadings } from '../../../files/columns/review.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../../files/sheets/sheet.ts';
 import { count } from '../../../src/lib/count.ts';
 import { findNow } from '../../../src/lib/days.ts';
@@ -11,6 +10,7 @@ import { describeSource, warnIfYearIsOver } from '../../../src/plan/rating/sourc
 import type { GroupQuote, GroupQuoteItem } from '../../../src/plan/types.ts';
 import { findMedicareStatus } from '../../rules/group/ichra.ts';
 import type { Census, CensusEmployee } from './read-census.ts';
+import { describeLeftOut, listReadings } from './review.ts';
 import { listQuoted, type Terms } from './terms.ts';
 
 export interface Report {

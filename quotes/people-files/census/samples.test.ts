@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { ReviewError } from '../../../files/columns/review.ts';
 import { readBook } from '../book/read-book.ts';
 import { readCensus } from './read-census.ts';
+import { ReviewError } from './review.ts';
 import { samples } from './samples.fixture.ts';
 
 const letters = { spouse: 's', dependent: 'd' };

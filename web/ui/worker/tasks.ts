@@ -1,7 +1,7 @@
 /** The worker that converts files, so that the page stays responsive. Its bundle is loaded on first use. */
 
 import '../../address/search-params.ts';
-import { type Review, ReviewError } from '../../../files/columns/review.ts';
+import type { Review } from '../../../files/columns/review.ts';
 import { OtherLayoutError } from '../../../files/plans/catalog/detect.ts';
 import type { CatalogReview } from '../../../files/plans/catalog/review-types.ts';
 import type { Sheet } from '../../../files/sheets/sheet.ts';
@@ -10,6 +10,7 @@ import { EncodingError, type EncodingQuestion } from '../../../files/text/encodi
 import { type Book, readBook } from '../../../quotes/people-files/book/read-book.ts';
 import type { Corrections } from '../../../quotes/people-files/census/open-census.ts';
 import { type Census, readCensus } from '../../../quotes/people-files/census/read-census.ts';
+import { ReviewError } from '../../../quotes/people-files/census/review.ts';
 import type { Terms } from '../../../quotes/people-files/census/terms.ts';
 import { toReason } from '../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';

@@ -1,7 +1,7 @@
 /** Takes an export or a copy into the list. Nobody is removed, and whoever may be a known client is added with that doubt. */
 
-import { describeLeftOut } from '../../../../files/columns/review.ts';
 import type { Book } from '../../../people-files/book/read-book.ts';
+import { describeLeftOut } from '../../../people-files/census/review.ts';
 import { addClients, changeClient } from './changes.ts';
 import {
   type Choice,

@@ -1,12 +1,6 @@
 import { useState } from 'preact/hooks';
 import { type Correction, ignore, mergeCorrections } from '../../../../files/columns/corrections.ts';
-import {
-  describeLayout,
-  describeLeftOut,
-  type LeftOut,
-  type Review,
-  type ReviewedColumn,
-} from '../../../../files/columns/review.ts';
+import { describeLayout, type Review, type ReviewedColumn } from '../../../../files/columns/review.ts';
 import type { EncodingQuestion } from '../../../../files/text/encoding-question.ts';
 import type { Loading } from '../../../../web/api.ts';
 import { AskEncoding } from '../../../../web/ui/ask-encoding.tsx';
@@ -14,6 +8,7 @@ import { ColumnTable, type Correct } from '../../../../web/ui/columns/column-tab
 import { Long } from '../../../../web/ui/long.tsx';
 import { Loaded } from '../../../../web/ui/parts.tsx';
 import { listMeanings, type Purpose } from '../../../people-files/census/columns.ts';
+import { describeLeftOut, type LeftOut } from '../../../people-files/census/review.ts';
 import { type Source, saveCorrections, toSource } from './source.ts';
 
 interface Read {
