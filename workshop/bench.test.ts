@@ -27,6 +27,11 @@ test('the ratio is the median of the turns’ ratios, with their range', () => {
   expect(report).toEndWith('The answers are the same on both sides (1 compared).');
 });
 
+test('a report that has compared no answers does not call them the same', () => {
+  const report = describeFindings({ measures: [], answers: new Map() }, 'main');
+  expect(report).toEndWith('This benchmark compares no answers.');
+});
+
 test.each([
   [{ items: [{ premium: 2 }] }, 'a quote: /items/0/premium is 1 here, and 2 in main.'],
   [{ items: [{ premium: 1 }], total: 1 }, 'a quote: /total is missing here, and 1 in main.'],

@@ -6,6 +6,7 @@ import { tree } from '../../src/es/generated/tree.ts';
 import { inGroups } from '../../src/lib/groups.ts';
 import { canonical } from '../../src/lib/json/canonical.ts';
 import { createLogger } from '../../src/lib/log.ts';
+import { toPrice } from '../../src/plan/care/cost-sharing.ts';
 import { listNodes } from '../../src/plan/document/tree.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Place } from './bench.ts';
@@ -48,9 +49,26 @@ const makeCustom = (number: number) => ({
   reviewedAt: new Date(Date.UTC(federal.planYear, 0, 1, number)).toISOString(),
 });
 
+/** Real rates have a price for children, and one for each age from 15 to 64. */
+const ratedAges = [0, ...Array.from({ length: 50 }, (_, at) => 15 + at)];
+
+/** Adds what makes a real plan large, although no search reads it: its prices in words, and its rates by age. */
+function toRealSize({ benefits = [], premiums = [], ...plan }: Plan, number: number): Plan {
+  const toPremium = (age: number) => (30_000 + number + 1_237 * age) / 100;
+  const prices = Object.fromEntries(ratedAges.map((age) => [age, toPremium(age)]));
+  return {
+    ...plan,
+    benefits: benefits.map((benefit) => ({ ...benefit, text: toPrice(benefit) })),
+    premiums: premiums.map((premium) => ({ ...premium, prices })),
+  };
+}
+
 /** Returns a function for each plan that makes it. */
 const listPlans = () =>
-  listNamedPlans().map((make, number) => () => ({ ...make(federal.benefits), custom: makeCustom(number) }));
+  listNamedPlans().map((make, number) => () => ({
+    ...toRealSize(make(federal.benefits), number),
+    custom: makeCustom(number),
+  }));
 
 /**
  * Creates the plain index and each side's store. Returns a function that fills them up to a number of plans, with one

@@ -80,14 +80,19 @@ export function describeMeasures(measures: readonly Measure[], sides: Pair<strin
 
 /** Returns a table of the ratios, and says whether they compare the same work. */
 export function describeFindings({ measures, answers, appendix }: Findings, commit: string): string {
-  const differences = [...answers].flatMap(([name, pair]) => findDifference(pair, `${name}: `) ?? []);
-  const verdict =
-    differences.length === 0
-      ? `The answers are the same on both sides (${answers.size} compared).`
-      : `Warning: ${differences.length} of ${answers.size} answers differ, so the ratios may compare different work. ` +
-        `The first difference is in ${differences[0]} in ${commit}.`;
   const ratios = describeMeasures(measures, ['here', commit]);
+  const verdict = describeAnswers(answers, commit);
   return [ratios, verdict, ...(appendix === undefined ? [] : [appendix])].join('\n\n');
+}
+
+function describeAnswers(answers: Findings['answers'], commit: string): string {
+  if (answers.size === 0) return 'This benchmark compares no answers.';
+  const differences = [...answers].flatMap(([name, pair]) => findDifference(pair, `${name}: `) ?? []);
+  if (differences.length === 0) return `The answers are the same on both sides (${answers.size} compared).`;
+  return (
+    `Warning: ${differences.length} of ${answers.size} answers differ, so the ratios may compare different work. ` +
+    `The first difference is in ${differences[0]} in ${commit}.`
+  );
 }
 
 const isComposite = (value: unknown): value is Record<string, unknown> =>
