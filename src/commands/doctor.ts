@@ -136,10 +136,7 @@ async function withManagement(url: string, config: Config): Promise<(Finding | N
 async function withGroup(config: Config, caFile: string | undefined): Promise<(Finding | Note)[]> {
   const store = openStore(config, logger, new Names(config.namePrefix));
   const group = await surveyGroup(store).finally(() => closeStore(store));
-  const findings = checkGroup(group, (address) => {
-    const [, hostname = '', port = ''] = /^(.*):(\d+)$/.exec(address) ?? [];
-    return toCli(new URL(config.redisUrl), { hostname, port }, caFile);
-  });
+  const findings = checkGroup(group, (address) => toCli(new URL(config.redisUrl), caFile, address));
   // In a pause, the primary answers no reads either, and the findings say why.
   if (group.servers.length > 0 && findPause(group) !== undefined) return findings;
   const settings = 'REDIS_URL and REDIS_SENTINELS';

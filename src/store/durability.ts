@@ -2,6 +2,7 @@ import { delay } from '../lib/delay.ts';
 import { toReason } from '../lib/error-reason.ts';
 import { hasSentinels, readReplicas } from './barrier.ts';
 import type { Store } from './connection.ts';
+import { readInfoField } from './info-field.ts';
 import { checkPersistence, recheckMs } from './persistence.ts';
 import type { Durability, Persistence, ReplicaState } from './server-state.ts';
 import { evictsKeys, findWriteRefusal, type Risk, type Setting } from './write-refusal.ts';
@@ -161,7 +162,7 @@ async function readReplicaState({ redis }: Store): Promise<ReplicaState | undefi
   const info = await redis.info('replication');
   return {
     ...replicas,
-    backlogBytes: Number(/^repl_backlog_size:(\d+)/m.exec(info)?.[1]),
+    backlogBytes: Number(readInfoField(info, 'repl_backlog_size')),
     // `INFO` has this field only if `min-replicas-to-write` is set.
     hasMinimum: info.includes('min_slaves_good_slaves'),
     hasSentinels: hasSentinels(redis),

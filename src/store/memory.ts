@@ -1,4 +1,5 @@
 import type { Store } from './connection.ts';
+import { readInfoField } from './info-field.ts';
 import type { Memory } from './server-state.ts';
 
 /**
@@ -45,9 +46,9 @@ export function memoryWarnings(memory: Memory): string[] {
 export async function readMemory(store: Store): Promise<Memory> {
   const info = await store.redis.info('memory');
   // A managed service may leave out a field.
-  const read = (field: RegExp) => Number(field.exec(info)?.[1] ?? 0);
+  const read = (field: string) => Number(readInfoField(info, field) ?? 0);
   return {
-    usedBytes: read(/^used_memory:(\d+)/m) - read(/^mem_not_counted_for_evict:(\d+)/m),
-    limitBytes: read(/^maxmemory:(\d+)/m),
+    usedBytes: read('used_memory') - read('mem_not_counted_for_evict'),
+    limitBytes: read('maxmemory'),
   };
 }

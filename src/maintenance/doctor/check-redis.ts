@@ -1,3 +1,4 @@
+import { toShellWord } from '../../lib/shell-word.ts';
 import { clockWarnings, measureClock } from '../../store/clock.ts';
 import type { Store } from '../../store/connection.ts';
 import {
@@ -10,6 +11,7 @@ import {
 } from '../../store/durability.ts';
 import { readInfoField } from '../../store/info-field.ts';
 import { memoryWarnings, readMemory } from '../../store/memory.ts';
+import { listReplicas } from '../../store/sentinels/server.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
 import { findWriteRefusal } from '../../store/write-refusal.ts';
 import { type Finding, isAtLeast, type Note, toCaOption } from './finding.ts';
@@ -34,11 +36,11 @@ Otherwise, if every server's machine has room, run this with a whole number as S
  */
 export async function checkRedis(store: Store, url: string, caFile?: string): Promise<(Finding | Note)[]> {
   const primary = new URL(url);
-  const cli = toCli(primary, primary, caFile);
+  const cli = toCli(primary, caFile);
   const durability = await checkDurability(store);
   // Settings are not replicated, so a change to the primary alone would end with the next failover.
-  const replicas = await listReplicas(store);
-  const clis = [...replicas.map((replica) => toCli(primary, replica, caFile)), cli];
+  const replicas = listReplicas(await store.redis.info('replication'));
+  const clis = [...replicas.map(({ address }) => toCli(primary, caFile, address)), cli];
   const hasReplicas = replicas.length > 0 || (durability.replicas?.known ?? 0) > 0;
   // Without a file, as after a plain `docker run redis`, `CONFIG REWRITE` fails.
   const hasFile = (await readInfo(store, 'server', 'config_file')) !== '';
@@ -102,24 +104,18 @@ async function readInfo({ redis }: Store, section: string, name: string): Promis
   return readInfoField(await redis.info(section), name) ?? '0';
 }
 
-type Server = Pick<URL, 'hostname' | 'port'>;
-
-/** Returns the replicas that are connected to the primary. */
-async function listReplicas({ redis }: Store): Promise<Server[]> {
-  const found = (await redis.info('replication')).matchAll(/^slave\d+:ip=([\w.:-]+),port=(\d+)/gm);
-  return [...found].map(([, hostname = '', port = '']) => ({ hostname, port }));
-}
-
-/** Returns the redis-cli command line for one server. It prompts for the password instead of containing it. */
-export function toCli(
-  { protocol, username, password }: URL,
-  { hostname, port }: Server,
-  caFile: string | undefined,
-): string {
+/**
+ * Returns the redis-cli command line for one server. It prompts for the password instead of containing it.
+ *
+ * @param address a host with an optional port, if it differs from that of the URL
+ */
+export function toCli(url: URL, caFile: string | undefined, address = url.host): string {
+  const { protocol, username, password } = url;
+  const [, hostname = address, port = '6379'] = /^(.*):(\d+)$/.exec(address) ?? [];
   return [
     'redis-cli',
-    ...(['127.0.0.1', 'localhost'].includes(hostname) ? [] : ['-h', hostname]),
-    ...(port === '' || port === '6379' ? [] : ['-p', port]),
+    ...(['127.0.0.1', 'localhost'].includes(hostname) ? [] : ['-h', toShellWord(hostname)]),
+    ...(port === '6379' ? [] : ['-p', port]),
     ...(protocol === 'rediss:' ? ['--tls', ...toCaOption(caFile)] : []),
     ...(username === '' ? [] : ['--user', username]),
     ...(password === '' ? [] : ['--askpass']),

@@ -13,6 +13,7 @@ import {
   toStreamEntry,
   withinBytes,
 } from '../feed/stream.ts';
+import { readInfoField } from '../info-field.ts';
 import { type Follower, freshMs } from './follower.ts';
 import { type Recent, type RecentDeps, readRecent } from './recent.ts';
 import { type Run, toRuns } from './runs.ts';
@@ -116,7 +117,7 @@ export class Tail {
   async #identify(): Promise<void> {
     const connection = this.#connection;
     const info = await this.#inTime(this.#deps.blocking.info('server'));
-    const runId = /^run_id:(\w+)/m.exec(info)?.[1];
+    const runId = readInfoField(info, 'run_id');
     if (runId !== this.#runId) this.#lose('another Redis');
     this.#runId = runId;
     this.#identified = connection;
