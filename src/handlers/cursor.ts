@@ -2,9 +2,6 @@ import { Failure } from '../lib/failure.ts';
 
 const digestBytes = 6;
 
-/** The maximum length of a cursor, from the contract's schema `Position`. */
-export const maxCursorLength = 2_048;
-
 /** Returns an opaque cursor for a position in a list. It is valid for this list only. */
 export function encodeCursor(list: string, position: string): string {
   return Buffer.concat([digest(list, position), Buffer.from(position)]).toString('base64url');

@@ -35,7 +35,7 @@ const values = [
   { value: 'Active' },
   { value: 'a:b, c>=d' },
   { value: 'active' },
-  // These are too long for a cursor, and UTF-16 would order them the other way around.
+  // UTF-16 would order these the other way around.
   { value: 'ｚ'.repeat(900) },
   { value: '😀'.repeat(450) },
   { value: false },
@@ -142,7 +142,15 @@ describe('a list agrees with a search and with a plain calculation', () => {
   });
 });
 
-test("a cursor at a long value outlasts a change of its plan, and reads no other organization's", async () => {
+test('a cursor does not show the value at which it stands', async () => {
+  const { cursor } = await list(mixed, 'customSort=a&limit=1');
+  expect(JSON.parse(Buffer.from(cursor, 'base64url').subarray(6).toString())).toEqual([
+    expect.any(Number),
+    expect.stringMatching(/:p\d+$/),
+  ]);
+});
+
+test("a cursor outlasts a change of its plan, and reads no other organization's", async () => {
   const { cursor } = await list(long, 'customSort=a&limit=1');
   const next = { customSort: 'a', cursor };
   expect((await list(mixed, next)).status).toBe(400);

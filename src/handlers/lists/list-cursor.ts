@@ -10,9 +10,12 @@ import type { Plan } from '../../plan/types.ts';
 import type { Caller } from '../../store/caller.ts';
 import { readCurrent } from '../../store/current-revisions.ts';
 import type { Context } from '../context.ts';
-import { decodeValues, encodeCursor, foreignCursor, maxCursorLength } from '../cursor.ts';
+import { decodeValues, encodeCursor, foreignCursor } from '../cursor.ts';
 import { findRevision } from '../revisions.ts';
 import type { ListOrder } from './list-request.ts';
+
+/** The maximum length of a cursor, from the contract's schema `Position`. */
+const maxCursorLength = 2_048;
 
 /** Names the list to which a cursor belongs. */
 const toList = (order: ListOrder) => `plans by ${order}`;
@@ -40,7 +43,7 @@ export async function decodePlace(
   const position = decodeValues(toList(order), cursor);
   const count = countToId(order);
   const [id, revision] = position.slice(count - 1);
-  if (typeof id === 'string' && id !== '' && id.isWellFormed() && typeof revision === 'number')
+  if (typeof revision === 'number')
     position[count] = (await readLastPlan(context, caller, id, revision))._org;
   const isByText = order.includes('plan');
   const isValue = (value: unknown, index: number): value is PlanPlace[number] => {
@@ -54,8 +57,10 @@ export async function decodePlace(
 }
 
 /** Reads the revision that a cursor names. Throws `Failure` unless it is one of the caller's plans. */
-export async function readLastPlan(context: Context, caller: Caller, objectId: string, revision: number) {
-  if (!Number.isSafeInteger(revision) || revision < 1 || isQualified(objectId)) throw foreignCursor();
+export async function readLastPlan(context: Context, caller: Caller, objectId: unknown, revision: unknown) {
+  if (typeof objectId !== 'string' || objectId === '' || !objectId.isWellFormed() || isQualified(objectId))
+    throw foreignCursor();
+  if (typeof revision !== 'number' || !Number.isSafeInteger(revision) || revision < 1) throw foreignCursor();
   const [current] = await readCurrent(context.store, caller, [{ plan: objectId, revision }], 1);
   const body =
     typeof current === 'number' || current === undefined
