@@ -8,9 +8,9 @@ import { entityTag } from './revision-names.ts';
  *
  * Writing this copy back would delete the fields. So its ETag names no revision, and its answer needs `no-store`, or a
  * browser would keep using it after its user has signed in. The ETag ends in 0 because the typed client parses the
- * digits of every ETag as a revision.
+ * digits of every ETag as a revision. A list must also state a revision number, and gets one that no plan ever has.
  */
 export function toPublicCopy({ body }: Pick<StoredPlan, 'body'>) {
   if (!bodyHasCustom(body)) return undefined;
-  return { body: JSON.stringify(withoutCustom(JSON.parse(body))), etag: entityTag('public-0') };
+  return { body: JSON.stringify(withoutCustom(JSON.parse(body))), etag: entityTag('public-0'), revision: 1 };
 }

@@ -238,13 +238,15 @@ describe('without a token', async () => {
     expect(await (await send('GET', path, undefined, { 'if-none-match': etag })).json()).toEqual(plan);
   });
 
-  test('a list has the same copy and tag', async () => {
+  test('a list has the same copy and tag, and its item cannot be written back', async () => {
     const url = `/v1/plans?include=plan&objectId=${plan.objectId}`;
     const response = await visit(url);
     const [item] = (await response.json()).items;
     expect(item.plan).toEqual(shown);
     expect(item.etag).toBe((await visit(path)).headers.get('etag'));
     expect(response.headers.get('cache-control')).toBe('no-store');
+    const writes = [{ action: 'put', objectId: item.objectId, revision: item.revision, plan: item.plan }];
+    expect((await send('POST', '/v1/transactions', { writes })).status).toBe(412);
     expect((await read(url)).items[0].plan).toEqual(plan);
   });
 
