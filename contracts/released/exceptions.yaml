@@ -139,3 +139,9 @@
     - page: docs/store/api.md
       replace: two-plans.json --replace --wait
       with: two-plans.json --replace --overwrite --wait
+
+- step: The sample plan and its queries are in `examples/`.
+  examples:
+    - page: docs/store/eight-queries.md
+      replace: test/fixtures/seed-queries.json
+      with: examples/seed-queries.json
