@@ -16,6 +16,12 @@ export function nameImport([first, ...others]: readonly string[]): string {
   return `Imported ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`;
 }
 
+/**
+ * The prefix of the name of an import that stores JSON as it is, over any edits. Its lines have no revision, so they
+ * cannot have marks. It is stored, so it must not change.
+ */
+export const overwritingImport = 'Imported over any edits: ';
+
 /** The prefix of the name that the web app's editor gives an undo of one plan. It is stored, so it must not change. */
 export const singlePlanUndo = 'Undid a change to ';
 

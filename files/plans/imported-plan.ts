@@ -3,7 +3,7 @@
 import { mergePlans } from '../../src/plan/document/merge.ts';
 import { mayHaveGuessedCopay, withGuessedCopay } from '../../src/plan/guessed-copay.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { withoutUndo } from '../change-sets/names.ts';
+import { overwritingImport, withoutUndo } from '../change-sets/names.ts';
 import {
   isBeginning,
   isCleanCmsImport,
@@ -89,7 +89,10 @@ export async function readOwnImports(
   const isOwn = (each: RevisionSummary) =>
     each.actor === subject || (isSync === true && toName(each) === reason);
   const isClean = (each: RevisionSummary) =>
-    isOwn(each) && (isCreation(each) || each.marks?.includes('clean') === true);
+    isOwn(each) &&
+    (isCreation(each) ||
+      each.marks?.includes('clean') === true ||
+      each.statedByClient?.reason?.startsWith(overwritingImport) === true);
   if (isClean(newest)) return { plan: newest.plan, edits: [] };
   const listed = await revisions.listSinceCreation(newest);
   const isImport = (each: RevisionSummary): boolean => {

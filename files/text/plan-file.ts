@@ -33,7 +33,7 @@ export class PlanFile {
   /**
    * @param offset the `end` of the line after which to continue, in a file with the same contents
    * @param maxBytes of a line; the bytes of longer ones are dropped
-   * @param encoding of a file without a byte order mark. Default: UTF-8
+   * @param encoding of a file that is not in UTF-8
    */
   constructor(source: Chunks, offset: number, maxBytes: number, encoding?: string) {
     this.#source = source;
@@ -81,7 +81,7 @@ export class PlanFile {
         ? readLines(toStream(rest).getReader(), this.#maxBytes)
         : splitJson(rest, this.#maxBytes);
     for await (const line of lines) {
-      const bytes = line.bytes?.at(-1) === comma ? line.bytes.subarray(0, -1) : line.bytes;
+      const bytes = line.bytes && trim(line.bytes);
       // A comma on a line of its own leaves a blank line. Skip it, because the API returns no result for blank lines.
       if (bytes?.every(isBlank)) continue;
       if (this.#isMark(bytes)) continue;
@@ -130,6 +130,15 @@ export class PlanFile {
     return isWhole;
   }
 }
+
+const byteOrderMark = new TextEncoder().encode('\uFEFF');
+
+/** Leaves only a line's JSON value, so that a caller can put it inside another one. */
+const trim = (line: Uint8Array): Uint8Array =>
+  line.subarray(
+    startsWith(line, byteOrderMark) ? byteOrderMark.length : 0,
+    line.at(-1) === comma ? -1 : undefined,
+  );
 
 /** The rest of a message, after the file's name or "The file". */
 export const unclosedArray =
