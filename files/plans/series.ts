@@ -4,7 +4,7 @@ import { isFromCms } from './imported-plan.ts';
 
 type Some<Name extends keyof Plan> = { readonly [Each in Name]?: Plan[Each] | undefined };
 
-/** The values that the plans of a series share. Of the attributes, only `source` counts. */
+/** The values that the plans of a series share. Of the attributes, only those of `findOrigin` count. */
 export type Series = Some<'_org' | 'planYear' | 'state' | 'attributes'>;
 
 /** What a message says about a plan of a series. */
@@ -15,8 +15,14 @@ export function findSeries({ _org, planYear, state, attributes = {} }: Series): 
   return { _org, planYear, attributes, state: isFromCms({ attributes }) ? state : undefined };
 }
 
+/** Returns the attribute that tells where a plan comes from, as a list's filter. Example plans are no part of others' files. */
+export function findOrigin({ attributes = {} }: Series): string | undefined {
+  const name = ['source', 'fictional'].find((each) => attributes[each] !== undefined);
+  return name && `${name}:${attributes[name]}`;
+}
+
 /** Returns a text that is the same for all plans of a series; undefined for a plan without a year. */
 export function nameSeries(plan: Series): string | undefined {
-  const { _org, planYear, state, attributes } = findSeries(plan);
-  return planYear === undefined ? undefined : JSON.stringify([_org, planYear, state, attributes?.['source']]);
+  const { _org, planYear, state } = findSeries(plan);
+  return planYear === undefined ? undefined : JSON.stringify([_org, planYear, state, findOrigin(plan)]);
 }

@@ -101,6 +101,14 @@ test('every stored plan that a sheet lacks is named, and so is a respelled key',
   expect(said).toContain('"PPO 1" beside "ppo-1"');
 });
 
+test('example plans are not among those that a sheet lacks', async () => {
+  const store = new MemoryStore();
+  await store.import({ 'plans.csv': 'ID,Ded\nA,5\nB,5\nC,5\n' }, { choices });
+  store.edit('C', (plan) => Object.assign(plan, { attributes: { fictional: 'Yes' } }));
+  const { said } = await store.import({ 'plans.csv': 'ID,Ded\nA,5\n' }, { choices });
+  expect(said.join()).toContain('lacks 1 stored plan: a:B:2027.');
+});
+
 test('a lost state is named with its first 50 plans, unless the import is limited to other states', async () => {
   const kept = 'ID,Name,State,Ded\nA,Alder,TX,5\n';
   const all = kept + Array.from({ length: 52 }, (_, at) => `B${10 + at},Birch,OK,5\n`).join('');
