@@ -67,4 +67,8 @@ const toUnit = (variants: readonly PackedWrite[]): Unit => ({
   read: async () => variants.map(({ bytes }) => JSON.parse(unpack(bytes))),
 });
 
-const describeFault = ({ objectId, detail }: Fault): string => `${objectId}: ${detail}`;
+/** No transaction can move an ID from one plan to another, so no dry run could check such a sync. */
+const cannotMove = '. A sync cannot move an ID. Use another, or first remove it from that plan.';
+
+const describeFault = ({ objectId, detail, owner }: Fault): string =>
+  `${objectId}: ${detail}${owner === undefined ? '' : cannotMove}`;
