@@ -16,6 +16,7 @@ import { toPrintable } from '../../src/lib/printable.ts';
 import type { Variant } from '../../src/plan/id.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
+import { pack, unpack } from '../packed.ts';
 import { userPath } from '../user-path.ts';
 import { type Api, get } from './api.ts';
 import { FindingList } from './finding-list.ts';
@@ -165,8 +166,7 @@ export class PlanChecks {
   #compressLatest(): void {
     for (const [objectId, plan] of this.#latest?.variants ?? []) {
       if (plan instanceof Uint8Array) continue;
-      // A copy, because the result can be a view of a far larger buffer.
-      const bytes = new Uint8Array(Bun.zstdCompressSync(toText(plan), { level: 1 }));
+      const bytes = pack(toText(plan));
       this.#latest?.variants.set(objectId, bytes);
       this.#waitingBytes += countBytes(bytes);
     }
@@ -177,7 +177,7 @@ export class PlanChecks {
     if (this.#latest === waiting) this.#latest = undefined;
     return Array.from(waiting.variants.values(), (plan) => {
       this.#waitingBytes -= countBytes(plan);
-      return plan instanceof Uint8Array ? JSON.parse(Bun.zstdDecompressSync(plan).toString()) : plan;
+      return plan instanceof Uint8Array ? JSON.parse(unpack(plan)) : plan;
     });
   }
 }

@@ -15,8 +15,8 @@ import { ExportedPlans, toReadApi } from '../import/exported-plans.ts';
 import { hashExported, hashPlan } from '../import/plan-text.ts';
 import { type ExportedPlan, readExport } from '../import/read-export.ts';
 import { parsePlan } from '../import/read-plans.ts';
+import { pack, unpack } from '../packed.ts';
 import { findSource } from './label.ts';
-import { pack, unpack } from './packed.ts';
 
 /** What is known about a plan without unpacking it. */
 export type Outline = Pick<Plan, 'objectId'> & {

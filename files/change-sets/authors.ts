@@ -24,7 +24,8 @@ export async function* readRecentChanges(send: Send, writes: readonly Written[])
   }
 }
 
-const contains = (outer: string, inner: string): boolean => `${inner}/`.startsWith(`${outer}/`);
+/** Whether a JSON Pointer is `outer`, or leads into it. */
+export const isWithin = (path: string, outer: string): boolean => `${path}/`.startsWith(`${outer}/`);
 
 /** Returns the values that a change has touched: each one itself, a part of it, or what contains it. */
 export function listTouched<Value extends { readonly path: string }>(
@@ -34,7 +35,7 @@ export function listTouched<Value extends { readonly path: string }>(
   if (before === undefined || after === undefined) return values;
   const { changes } = findDifference(before, after);
   return values.filter(({ path }) =>
-    changes.some((each) => contains(path, each.path) || contains(each.path, path)),
+    changes.some((each) => isWithin(path, each.path) || isWithin(each.path, path)),
   );
 }
 

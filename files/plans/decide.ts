@@ -89,9 +89,9 @@ function addLackingColumns(decision: Decision, stated: StatedPlan, former: Plan)
 }
 
 /** Whether a stored plan has all that the file states, and no other benefits or rates. */
-function agreesWith(stated: StatedPlan, stored: Plan, rules: StatedRules): boolean {
+function agreesWith(stated: StatedPlan, stored: Plan, rules: StatedRules, isSame = isStoredAs): boolean {
   const { plan, cells, missing } = mergeStated(stated, stored, rules);
-  return plan !== undefined && cells.length + missing.length === 0 && isStoredAs(plan, stored);
+  return plan !== undefined && cells.length + missing.length === 0 && isSame(plan, stored);
 }
 
 export function toIdentical(plan: Plan, revision: number, cells: readonly UnreadableCell[]): Decision {
@@ -172,9 +172,9 @@ export async function decide(
 
 /** Whether a file without revisions would leave a plan as it is, whatever its history. */
 function needsNoBase(stated: StatedPlan, stored: Plan, rules: StatedRules): boolean {
-  if (stated.isPublished || stated.revision !== undefined) return false;
-  const { plan, cells, missing } = mergeStated(stated, stored, rules);
-  return plan !== undefined && cells.length + missing.length === 0 && areSamePlans(plan, stored);
+  return (
+    !stated.isPublished && stated.revision === undefined && agreesWith(stated, stored, rules, areSamePlans)
+  );
 }
 
 /**

@@ -4,6 +4,7 @@ import { findDifference } from '../../src/plan/document/difference.ts';
 import { mergePlans } from '../../src/plan/document/merge.ts';
 import { type Change, describeRevisions, removed } from '../../src/plan/rates/describe.ts';
 import type { Plan } from '../../src/plan/types.ts';
+import { isWithin, listTouched } from '../change-sets/authors.ts';
 import { mergeIgnoringWording } from '../checks/share-change.ts';
 import type { Base } from './base.ts';
 import type { Decision, Note } from './decision.ts';
@@ -39,10 +40,11 @@ export async function keepEdits(merge: Merge, revisions: Revisions): Promise<Mer
   const outdated = findDifference(plan, applyFiles(plan) ?? plan).changes.filter(
     ({ path }) => !conflicts.some((conflict) => isWithin(path, conflict.path)),
   );
-  if (contested.length + outdated.length === 0) return { plan, notes: [] };
-  const nameAuthors = await traceEdits(newest.objectId, base.edits, revisions);
+  const differing = [...contested, ...outdated];
+  if (differing.length === 0) return { plan, notes: [] };
+  const nameAuthors = await traceEdits(newest.objectId, base.edits, differing, revisions);
   const describe = (changes: readonly Change[], says: string, lacks: string): Note[] =>
-    [...groupBy(changes, ({ path }) => nameAuthors(path))].flatMap(([authors, own]) =>
+    [...groupBy(changes, nameAuthors)].flatMap(([authors, own]) =>
       describeRevisions(newest, [own])
         .flat()
         .map(({ name, from = 'empty', to }) => {
@@ -54,7 +56,7 @@ export async function keepEdits(merge: Merge, revisions: Revisions): Promise<Mer
         }),
     );
   // The author of an export has not touched the outdated values, so a colleague's edit of them is no problem.
-  const [problems, newer] = base.isReplaceable ? [[...contested, ...outdated], []] : [contested, outdated];
+  const [problems, newer] = base.isReplaceable ? [differing, []] : [contested, outdated];
   return {
     plan,
     notes: describe(problems, 'says', 'removes it'),
@@ -63,30 +65,26 @@ export async function keepEdits(merge: Merge, revisions: Revisions): Promise<Mer
   };
 }
 
-const isWithin = (path: string, outer: string): boolean => `${path}/`.startsWith(`${outer}/`);
-
 /** Names the authors of edits, as in `ann and bob`. */
 export const nameActors = (edits: readonly RevisionSummary[]): string =>
   new Intl.ListFormat('en-US').format(new Set(edits.map(({ actor }) => actor || 'someone else')));
 
-/** Returns a function that names those who have changed the value at a path. */
+/** Names, for each of the values, those who have changed it. */
 async function traceEdits(
   objectId: string,
   edits: readonly RevisionSummary[],
+  values: readonly Change[],
   revisions: Revisions,
-): Promise<(path: string) => string> {
-  const paths = new Map<RevisionSummary, readonly string[]>();
+): Promise<(value: Change) => string> {
+  const touched = new Map<RevisionSummary, readonly Change[]>();
   const hasOneAuthor = edits.every(({ actor }) => actor === edits[0]?.actor);
   for (const edit of hasOneAuthor || edits.length > maxTracedEdits ? [] : edits) {
     const before = edit.base ? await revisions.readPlan(objectId, edit.base) : undefined;
     const after = before && (await revisions.readPlan(objectId, edit.revision));
-    if (before === undefined || after === undefined) continue;
-    const changed = findDifference(before, after).changes.map(({ path }) => path);
-    paths.set(edit, changed);
+    touched.set(edit, listTouched({ before, after }, values));
   }
-  return (path) => {
-    const overlaps = (other: string) => isWithin(path, other) || isWithin(other, path);
-    const own = edits.filter((edit) => paths.get(edit)?.some(overlaps) ?? true);
+  return (value) => {
+    const own = edits.filter((edit) => touched.get(edit)?.includes(value) ?? true);
     return nameActors(own.length > 0 ? own : edits);
   };
 }

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Api, get, throwExplained } from '../../../cli/import/api.ts';
 import { type ExportedChange, openExport } from '../../../cli/import/read-export.ts';
+import { pack, unpack } from '../../../cli/packed.ts';
 import { type MarketName, toMarketPath } from '../../../files/plans/declarations.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { listSoldCounties } from '../../../src/plan/rates/stated-rates.ts';
@@ -27,7 +28,6 @@ interface Snapshot {
 interface PackedPlan {
   readonly states: readonly string[];
   readonly planYear: number | undefined;
-  /** Compressed, so that a whole country fits in memory. */
   readonly json: Uint8Array;
 }
 
@@ -45,7 +45,7 @@ async function readAtOneMoment(api: Api, org: string, signal: AbortSignal): Prom
       // The result becomes public, so do not rely on a gateway to pass on the header that names the organization.
       if (('deleted' in change ? change : change.plan)._org !== org) continue;
       if ('deleted' in change) plans.delete(change.deleted);
-      else plans.set(change.plan.objectId, pack(change.plan, change.line));
+      else plans.set(change.plan.objectId, packPlan(change.plan, change.line));
     }
   };
   const read = () => readDeclarations(api, listMarkets(org, [...plans.values()]), signal);
@@ -57,7 +57,8 @@ async function readAtOneMoment(api: Api, org: string, signal: AbortSignal): Prom
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     await apply(source.readChanges(await source.readHead()));
     const declarations = await read();
-    if (isDeepStrictEqual(declarations, before)) return { plans: plans.values().map(unpack), declarations };
+    if (isDeepStrictEqual(declarations, before))
+      return { plans: plans.values().map(unpackPlan), declarations };
     before = declarations;
   }
   throw new ExplainedError(
@@ -65,13 +66,13 @@ async function readAtOneMoment(api: Api, org: string, signal: AbortSignal): Prom
   );
 }
 
-const pack = (plan: Plan, line: Uint8Array): PackedPlan => ({
+const packPlan = (plan: Plan, line: Uint8Array): PackedPlan => ({
   states: listStates(plan, listSoldCounties(plan)),
   planYear: plan.planYear,
-  json: Bun.zstdCompressSync(line, { level: 1 }),
+  json: pack(line),
 });
 
-const unpack = ({ json }: PackedPlan): Plan => JSON.parse(Bun.zstdDecompressSync(json).toString());
+const unpackPlan = ({ json }: PackedPlan): Plan => JSON.parse(unpack(json));
 
 function listMarkets(org: string, plans: readonly PackedPlan[]): MarketName[] {
   const placed = plans.flatMap(({ states, planYear }) =>

@@ -1,4 +1,4 @@
-/** A sync holds the stored plans and all its writes in memory, so it compresses them. */
+/** Compresses the plans that a command holds in memory, so that those of a whole country fit. */
 
 /** Returns a copy, because the library's result can be a view of a far larger buffer. */
 export const pack = (text: string | Uint8Array): Uint8Array =>
