@@ -17,7 +17,7 @@ const maxAgeS = 7_200;
  * a header. Pages of other origins get the same answers without these headers, so their browsers withhold the answers.
  * A preflight allows all methods and headers of the contract, whatever the path.
  *
- * `@elysiajs/cors` 1.4.2 is not used because it answers preflights with `access-control-allow-headers: undefined`.
+ * `@elysiajs/cors` 1.4.3 is not used because it repeats the allowed methods and headers on every response.
  *
  * @param origins as browsers write them, such as `https://app.example`
  */
