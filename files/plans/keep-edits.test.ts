@@ -47,6 +47,17 @@ test('an edit without a column is not reported, and still counts after --overwri
   expect(said).toEqual(['Custom field stars stays 4: it was edited by bob, and the file says 5']);
 });
 
+test('a removed value stays removed after the import of a file without its column', async () => {
+  const store = new MemoryStore();
+  const full = { 'full.csv': 'plan,planYear,planType,deductible,planName\nA,2027,PPO,900,Elm\n' };
+  await store.import(full);
+  store.edit('A', (plan) => Reflect.deleteProperty(plan, 'planName'), { actor: 'bob' });
+  await store.import({ 'short.csv': 'plan,planYear,planType,deductible\nA,2027,PPO,800\n' });
+  expect((await store.import(full)).said).toEqual([
+    'Name stays empty: it was edited by bob, and the file says Elm',
+  ]);
+});
+
 test('--overwrite settles an edit, unless that import is undone', async () => {
   const store = await openStore();
   store.edit('A', setPrice(70), { actor: 'bob' });

@@ -57,8 +57,8 @@ export async function updatePlan(
   const unchanged = { ...toUnchanged(newest.plan, newest.revision), ...common };
   if (areSamePlans(plan, newest.plan) && !stated.isRecorded) return unchanged;
   const unedited = base.imported && (base.imported === target ? mine : applyFiles(base.imported));
-  const isClean =
-    !isExport && [unedited, filed].some((each) => each === plan || (each && areSamePlans(plan, each)));
+  const imported = unedited ?? filed;
+  const isClean = !isExport && imported !== undefined && (imported === plan || areSamePlans(plan, imported));
   const isAdopting = stated.isRecorded && !isClean && adoptsEdit(base, unedited, newest.plan, plan);
   const unreverted = base.exported && mergeIgnoringWording(withoutGuess(base.exported), plan, onto).plan;
   const reverts = unreverted !== undefined && !areSamePlans(unreverted, plan);
