@@ -55,7 +55,10 @@ function compareFacts(one: Person, other: Person, times: Times) {
   const date = agree(one.birthDate, other.birthDate);
   const years = Math.abs((one.age ?? Number.NaN) - (other.age ?? Number.NaN));
   const contacts = compareContacts(one, other);
-  const name = compareNames(one.name, other.name);
+  const names = compareNames(one.name, other.name);
+  // A child has one name in a file, so `Kim Soo` and `Kim Jun`, or `Maria Jose` and `Maria Luz`, are twins.
+  const name =
+    names === 'renamed' && times === 'one time' && (one.age ?? adultAge) < adultAge ? 'other' : names;
   const areNameless = one.name.words.length + other.name.words.length === 0;
   return {
     ...contacts,

@@ -57,6 +57,11 @@ describe('a client list', () => {
     expect(await summarizeBook(`Subscriber ID,${header}`, ...rows)).toEqual(['40', '50', '30']);
   });
 
+  test('links a household by an ID that happens to have no digit', async () => {
+    const rows = [`KXQWZT,${john}`, `A7B2C3,${otto}`, 'KXQWZT,Ben Birch,30,77004,40000,@1'];
+    expect(await summarizeBook(`Family ID,${header}`, ...rows)).toEqual(['40,30', '50']);
+  });
+
   test('asks about strangers with one client ID', async () => {
     const rows = [`A7,${john}`, 'A7,Ben Birch,30,77004,,@1'];
     expect(await summarizeBook(`Client ID,${header}`, ...rows)).toEqual([has('row 3'), has('row 2')]);
@@ -121,6 +126,20 @@ describe('a census', () => {
       'Cy Birch,5/5/1970,M,WE',
     ];
     await expect(summarizeCensus(lines)).rejects.toThrow('"Medical Coverage" is not understood');
+  });
+
+  test('gives a child to the employee with the same login', async () => {
+    const rows = ['jsmith,Jo Smith,Employee,45', 'jsmith2,Jay Smith,Employee,46', 'jsmith,Al Smith,Child,11'];
+    expect(await summarizeCensus(['Employee ID,Name,Relationship,Age', ...rows])).toEqual(['45,11', '46']);
+  });
+
+  test('keeps twins whose names begin alike', async () => {
+    const rows = [
+      '101,Kim Min,Employee,1/2/1980',
+      '101,Kim Soo,Child,1/2/2015',
+      '101,Kim Jun,Child,1/2/2015',
+    ];
+    expect(await summarizeCensus(['Employee ID,Name,Relationship,DOB', ...rows])).toEqual(['46,11,11']);
   });
 
   test('stops at a child unless it has relationships', async () => {

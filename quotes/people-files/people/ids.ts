@@ -3,14 +3,15 @@ import { saysNothing } from '../../../src/plan/written-values.ts';
 
 const placeholders = /^(?:pending|tb[ad]|unknown|none|new|0+|9{5,}|x{2,}|\W+)$/i;
 
-const hasDigit = (text: string): boolean => /\d/.test(text);
+/** Such as `7`, `A77`, or `1001-B`, but neither a login such as `jsmith2` nor a random code such as `A7B2C3`. */
+const serialNumber = /^\d$|\d\d$|\d{3}/;
 
-/** Returns the texts of a column, such as `Pending`, that strangers may share. IDs without digits may be names. */
+/** Returns the texts of a column that strangers may share: `Pending` and the like, and any words among serial numbers. */
 export function findPlaceholders(texts: readonly string[]): Set<string> {
   const values = [...new Set(texts)].filter(Boolean);
-  const needsDigit = values.filter(hasDigit).length >= values.length / 2;
+  const needsDigit = values.filter((text) => serialNumber.test(text)).length >= values.length / 2;
   return new Set(
-    values.filter((text) => saysNothing(text) || placeholders.test(text) || (needsDigit && !hasDigit(text))),
+    values.filter((text) => saysNothing(text) || placeholders.test(text) || (needsDigit && !/\d/.test(text))),
   );
 }
 
