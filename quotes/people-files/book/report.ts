@@ -12,7 +12,6 @@ import {
   noteDifferences,
   warnIfYearIsOver,
 } from '../../../src/plan/rating/source.ts';
-import type { Note } from '../../../src/plan/types.ts';
 import { nameMonths } from '../../rules/care/months.ts';
 import { isCreditEligible } from '../../rules/subsidy/applicants.ts';
 import { describeLeftOut, listReadings } from '../census/review.ts';
@@ -69,10 +68,6 @@ const generalNotes = [
 /** These name an immigration status as a possible reason, so no client's row or proposal has them. */
 export const revealingNotes = ['not-credit-eligible', 'credit-capped'];
 
-/** A young client's premium may be so low that there is no credit on either side of the income limit. */
-export const gainsNothing = ({ code, values }: Note): boolean =>
-  code === 'over-income-limit' && values?.['credit'] === 0;
-
 /** Returns what the broker must know about one client's figures. */
 export function listRemarks(row: Renewed): string[] {
   const { quote, request, problems } = row;
@@ -96,7 +91,7 @@ export function listRemarks(row: Renewed): string[] {
         ]
       : []),
     ...[...(renewal?.notes ?? []), ...assumptions]
-      .filter((note) => ![...generalNotes, ...revealingNotes].includes(note.code) && !gainsNothing(note))
+      .filter(({ code }) => !generalNotes.includes(code) && !revealingNotes.includes(code))
       .map(({ text }) => text),
   ];
 }

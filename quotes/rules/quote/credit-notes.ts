@@ -97,7 +97,7 @@ function describeCreditAt(quoted: Quoted, income: number) {
     amount === undefined ? 'you may get a tax credit' : `your credit would be ${dollars(amount)} a month`;
   return {
     text: `At ${dollars(income)}, ${stake}.`,
-    values: amount !== undefined && { credit: fromCents(amount) },
+    values: amount === undefined ? undefined : { credit: fromCents(amount) },
   };
 }
 
@@ -143,6 +143,8 @@ function* noteIncomeLimit(quoted: Quoted, { basis, status, amount }: Credit): No
     return;
   }
   const atLimit = describeCreditAt(quoted, limit);
+  // A young person's premium may be so low that there is no credit on either side of the limit.
+  if (atLimit.values?.credit === 0) return;
   yield [
     'over-income-limit',
     `Your income is ${dollars(distance)} over the limit. ${atLimit.text} The income that counts is after deductions such as IRA and HSA contributions.`,

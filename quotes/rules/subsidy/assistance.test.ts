@@ -241,6 +241,15 @@ describe('the income limit', () => {
     expect([95216, 95217].map((income) => warn(income) !== undefined)).toEqual([true, false]);
   });
 
+  test('above it, no note points to a credit of $0', () => {
+    const { subsidy, assumptions } = ask([makePlan('silver', { 0: 200, 21: 300 }, { benefits })], {
+      income: 66000,
+      people: [28],
+    });
+    expect(subsidy.status).toBe('income-too-high');
+    expect(assumptions.map(({ code }) => code)).not.toContain('over-income-limit');
+  });
+
   test('below it, a note warns of the repayment', () => {
     expect(warn(86000)).toMatch(/\$560 under the limit.*\$2,150 a month.*repaid in full/);
     expect([77903, 77904].map((income) => warn(income) !== undefined)).toEqual([false, true]);

@@ -4,7 +4,7 @@ import { groupBy } from '../../../../src/lib/group-by.ts';
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import type { Note } from '../../../../src/plan/types.ts';
 import { say, t, toList } from '../../../../web/messages/language.ts';
-import { gainsNothing, revealingNotes } from '../../../people-files/book/report.ts';
+import { revealingNotes } from '../../../people-files/book/report.ts';
 import type { Change } from '../../../rules/renewal/conclusion.ts';
 import { join, type Sentence } from '../../../rules/sentences.ts';
 import { describeLoss } from '../../ui/advice.ts';
@@ -65,7 +65,7 @@ const urgent = [
 export function listCautions(clientCase: Case): string {
   const { quote, conclusion, declining } = clientCase;
   const { subsidy, assumptions, planYear } = quote;
-  const notes = assumptions.filter((note) => urgent.includes(note.code) && !gainsNothing(note));
+  const notes = assumptions.filter(({ code }) => urgent.includes(code));
   const warnings = [say.yearWarning(planYear, toDate(clientCase.today))];
   if (conclusion?.isAllMedicare) return join(...warnings);
   const isExplained = notes.some(({ code }) => code === 'over-income-limit' || code === 'under-income-floor');
