@@ -43,7 +43,6 @@ test('Plans shows only a stated copay', async () => {
     (await page.getByRole('row', { name }).innerText()).match(/\$\d+/g);
   expect([await readAmounts(/Stated/), await readAmounts(/Unstated/)]).toEqual([['$500', '$300'], ['$500']]);
   await expectGoodView(page);
-  await page.screenshot({ path: '/tmp/copay-1.png' }); // SHOT
 });
 
 test('the editor stores a copay only if it is typed, and removes it if it is cleared', async () => {
@@ -53,7 +52,6 @@ test('the editor stores a copay only if it is typed, and removes it if it is cle
   expect(await cell('Copay').count()).toBe(0);
   await save();
   expect((await readPlan(id)).planCostShares).not.toHaveProperty('copay');
-  await page.screenshot({ path: '/tmp/copay-2.png', fullPage: true }); // SHOT
 
   await page.getByRole('button', { name: /^Show \d+ more rows/ }).click();
   expect(await cell('Copay').inputValue()).toBe('');
@@ -64,7 +62,6 @@ test('the editor stores a copay only if it is typed, and removes it if it is cle
   await cell('Copay').fill('');
   await save();
   expect((await readPlan(id)).planCostShares).not.toHaveProperty('copay');
-  await page.screenshot({ path: '/tmp/copay-3.png', fullPage: true }); // SHOT
 });
 
 test('a new plan has no copay', async () => {
@@ -75,6 +72,5 @@ test('a new plan has no copay', async () => {
   await page.getByLabel('Deductible').fill('900');
   await press('Create');
   expect(await cell('Copay').inputValue()).toBe('');
-  await page.screenshot({ path: '/tmp/copay-4.png', fullPage: true }); // SHOT
   expect((await readPlan(`${org}-new`)).planCostShares).not.toHaveProperty('copay');
 });

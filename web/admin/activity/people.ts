@@ -1,13 +1,7 @@
 /** The API finds a person only by an exact name, so a typed one is first matched with the names in the history. */
 import { listChangeSets, listRevisions, type Send } from '../../../files/change-sets/history.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-
-const toWords = (text: string): string[] =>
-  text
-    .normalize('NFD')
-    .replaceAll(/\p{M}/gu, '')
-    .toLowerCase()
-    .match(/[\p{L}\p{N}]+/gu) ?? [];
+import { toWords } from '../../../src/plan/care/benefits.ts';
 
 /** Returns the names that a text can mean, regardless of case and accents: the same ones, or else those with its words. */
 export function matchNames(names: readonly string[], text: string): string[] {

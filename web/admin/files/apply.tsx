@@ -2,16 +2,10 @@ import { useEffect, useRef } from 'preact/hooks';
 import { nameImport } from '../../../files/change-sets/names.ts';
 import { count } from '../../../src/lib/count.ts';
 import { readMe } from '../../session.ts';
+import { onFirstTap } from '../../ui/first-tap.ts';
 import type { Checked } from '../../ui/worker/check.ts';
 import { check, type FilesState, isSaving, save, stop, undo } from './session.ts';
 import { isIllegal } from './status.ts';
-
-/** Ignores the second half of a double click, which was meant for the button that was there before. */
-const once =
-  (act: () => void) =>
-  ({ detail }: MouseEvent): void => {
-    if (detail < 2) act();
-  };
 
 interface Props {
   readonly checked: Checked;
@@ -35,7 +29,7 @@ export function Apply({ checked, state }: Props) {
       {isSaving(state) && (
         <>
           <progress aria-label="Saved plans" max={checked.writes} value={progress} />
-          <button type="button" onClick={once(stop)}>
+          <button type="button" onClick={onFirstTap(stop)}>
             Stop
           </button>
         </>
@@ -101,12 +95,12 @@ function Afterward({ checked, state }: Props) {
       )}
       {/* After an error, only Continue can tell whether the last transaction is stored. */}
       {!isUndone && hasChanged && error === undefined && (
-        <button type="button" class="push" disabled={isBusy} onClick={once(undo)}>
+        <button type="button" class="push" disabled={isBusy} onClick={onFirstTap(undo)}>
           Undo
         </button>
       )}
       {saved?.isComplete && (isUndone || saved.refused.length > 0) && (
-        <button type="button" class="push" onClick={once(() => check(files, rules))}>
+        <button type="button" class="push" onClick={onFirstTap(() => check(files, rules))}>
           {files.length > 0 ? 'Check the file again' : 'Check again'}
         </button>
       )}

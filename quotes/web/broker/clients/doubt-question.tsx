@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { count } from '../../../../src/lib/count.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
+import { onFirstTap } from '../../../../web/ui/first-tap.ts';
 import { Long } from '../../../../web/ui/long.tsx';
 import { type Doubt, joinClients, listDoubts, separateClients } from './doubts.ts';
 import { findContact, findFacts, nameClient } from './household.ts';
@@ -75,12 +76,12 @@ export function OpenDoubts({ open, about }: { readonly open: OpenList; readonly 
         {(doubt) => {
           const [knownId, addedId] = [doubt.known.id, doubt.added.id];
           // The next question moves under the pointer, and must not get the second click of a double click.
-          const answer = (decide: typeof joinClients) => (event: MouseEvent) => {
-            if (event.detail > 1) return;
-            open.change((list) => decide(list, knownId, addedId));
-            if (about !== undefined && decide === joinClients)
-              navigate(toHref({ client: knownId }), 'replaceState');
-          };
+          const answer = (decide: typeof joinClients) =>
+            onFirstTap(() => {
+              open.change((list) => decide(list, knownId, addedId));
+              if (about !== undefined && decide === joinClients)
+                navigate(toHref({ client: knownId }), 'replaceState');
+            });
           return (
             <DoubtQuestion key={`${knownId} ${addedId}`} of={doubt} planYear={open.list.planYear}>
               <button type="button" onClick={answer(joinClients)}>

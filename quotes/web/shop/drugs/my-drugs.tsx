@@ -1,10 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { Prescription, Quote } from '../../../../src/plan/types.ts';
 import { t } from '../../../../web/messages/language.ts';
-import { readAmount, toAmountAttributes } from '../../../../web/ui/amount.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { defaultFills, maxDrugs } from '../../../rules/drugs/catalog.ts';
-import { onFirstTap } from '../../ui/first-tap.ts';
+import { CountAndPrice, RemoveButton } from '../finder/entry-fields.tsx';
 import { DrugSearch } from './drug-search.tsx';
 import { nameLabel } from './words.ts';
 
@@ -84,40 +83,22 @@ function DrugEntry(props: {
   readonly onChange: (drug: Prescription) => void;
   readonly onRemove: () => void;
 }) {
-  const { name, drug } = props;
-  const change = (property: 'fills' | 'price', input: HTMLInputElement) => {
-    if (!input.reportValidity()) return;
-    const { [property]: _, ...rest } = drug;
-    const value = property === 'price' ? readAmount(input.value) : input.valueAsNumber;
-    props.onChange(value === undefined ? rest : { ...rest, [property]: value });
-  };
+  const { name, drug, onChange } = props;
+  const { price, ...unpriced } = drug;
   return (
     <li class="drug">
       <details class="fold">
         <summary translate={false}>{name}</summary>
         <div class="entry">
-          <label>
-            <span class="hide">{name}: </span>
-            {t('Fills a year')}
-            <input
-              type="number"
-              required
-              min={0}
-              max={1_000}
-              defaultValue={`${drug.fills ?? defaultFills}`}
-              onChange={({ currentTarget }) => change('fills', currentTarget)}
-            />
-          </label>
-          <label>
-            <span class="hide">{name}: </span>
-            {t('Full price, $')}
-            <input
-              {...toAmountAttributes()}
-              placeholder={t('(optional)')}
-              defaultValue={`${drug.price ?? ''}`}
-              onChange={({ currentTarget }) => change('price', currentTarget)}
-            />
-          </label>
+          <CountAndPrice
+            name={name}
+            countLabel={t('Fills a year')}
+            count={drug.fills ?? defaultFills}
+            price={price}
+            needsPrice={false}
+            onCount={(fills) => onChange({ ...drug, fills })}
+            onPrice={(price) => onChange(price === undefined ? unpriced : { ...drug, price })}
+          />
           <small>
             {t(
               'The full price is what one fill costs without insurance; your pharmacy can tell you. Without it, we use a typical price.',
@@ -125,10 +106,7 @@ function DrugEntry(props: {
           </small>
         </div>
       </details>
-      <button type="button" class="plain" onClick={onFirstTap(props.onRemove)}>
-        {t('Remove')}
-        <span class="hide"> {name}</span>
-      </button>
+      <RemoveButton name={name} onRemove={props.onRemove} />
     </li>
   );
 }

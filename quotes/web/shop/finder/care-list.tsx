@@ -1,9 +1,8 @@
 import type { Care } from '../../../../src/plan/types.ts';
 import { say, t, toServiceName } from '../../../../web/messages/language.ts';
-import { readAmount, toAmountAttributes } from '../../../../web/ui/amount.ts';
 import { findDefaultPrice } from '../../../rules/care/care-years.ts';
 import { findTypicalPrice } from '../../../rules/care/typical-prices.ts';
-import { onFirstTap } from '../../ui/first-tap.ts';
+import { CountAndPrice, RemoveButton } from './entry-fields.tsx';
 
 /** A person's own list of care. A service counts as soon as it is chosen, so there is no button to forget. */
 export function CareList(props: {
@@ -69,18 +68,9 @@ function CareRow({ entry, planYear, onChange }: RowProps & { readonly entry: Car
   );
 }
 
-/** A field with a `value` would lose what is being typed whenever new plans arrive. */
-const showUnlessFocused = (amount: number | undefined) => (input: HTMLInputElement | null) => {
-  if (input !== null && input !== document.activeElement) input.value = `${amount ?? ''}`;
-};
-
 function Amounts({ entry, planYear, onChange }: RowProps & { readonly entry: Care }) {
   const { service, count = 1, price = findDefaultPrice(service, planYear) } = entry;
   const name = toName(service);
-  const change = (property: 'count' | 'price', input: HTMLInputElement) => {
-    const value = property === 'price' ? readAmount(input.value) : input.valueAsNumber;
-    if (input.reportValidity()) onChange({ ...entry, [property]: value });
-  };
   return (
     <>
       {price === undefined && (
@@ -90,32 +80,14 @@ function Amounts({ entry, planYear, onChange }: RowProps & { readonly entry: Car
           )}
         </small>
       )}
-      <label>
-        <span class="hide">{name}: </span>
-        {t('Times a year')}
-        <input
-          type="number"
-          required
-          min={0}
-          max={1_000}
-          ref={showUnlessFocused(count)}
-          onChange={({ currentTarget }) => change('count', currentTarget)}
-        />
-      </label>
-      <label>
-        <span class="hide">{name}: </span>
-        {t('Full price, $')}
-        <input
-          {...toAmountAttributes()}
-          required
-          ref={showUnlessFocused(price)}
-          onChange={({ currentTarget }) => change('price', currentTarget)}
-        />
-      </label>
-      <button type="button" class="plain" onClick={onFirstTap(() => onChange())}>
-        {t('Remove')}
-        <span class="hide"> {name}</span>
-      </button>
+      <CountAndPrice
+        {...{ name, count, price }}
+        countLabel={t('Times a year')}
+        needsPrice
+        onCount={(count) => onChange({ ...entry, count })}
+        onPrice={(price) => price !== undefined && onChange({ ...entry, price })}
+      />
+      <RemoveButton name={name} onRemove={onChange} />
     </>
   );
 }
