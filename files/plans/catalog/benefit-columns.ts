@@ -1,12 +1,12 @@
 /** The columns with the price of a benefit, in and out of network. */
 
-import { notCovered, type Price, toPrice } from '../../../src/plan/care/cost-sharing.ts';
+import { hasAmount, notCovered, type Price, toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { toServiceCode } from '../../../src/plan/care/service-codes.ts';
 import { toServiceName } from '../../../src/plan/care/service-words.ts';
 import { priceMembers } from '../../../src/plan/document/merge.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
 import { type Column, findTier, openTier, removeTier, setProperty } from './column.ts';
-import { isPriced, readCatalogPrice, writeCatalogPrice } from './prices.ts';
+import { readCatalogPrice, writeCatalogPrice } from './prices.ts';
 
 const outOfNetwork = 'out-of-network';
 const shownMembers = ['_org', 'objectId', 'objectType', 'code', 'name', ...priceMembers];
@@ -39,7 +39,7 @@ function addBenefit(draft: Plan, code: string): Benefit {
 const hasOtherValues = (benefit: Benefit): boolean =>
   Object.keys(benefit).some((name) => !shownMembers.includes(name));
 
-const saysOnlyCovered = (price: Price): boolean => price.covered === true && !isPriced(price);
+const saysOnlyCovered = (price: Price): boolean => price.covered === true && !hasAmount(price);
 
 function replacePrice(owner: object, price: Price): undefined {
   for (const name of priceMembers) setProperty(owner, name, Reflect.get(price, name));
@@ -51,7 +51,7 @@ const toNewPrice = (stated: Price, stored: Price | undefined): Price | undefined
     ? undefined
     : withText(stated);
 
-const withText = (price: Price): Price => (isPriced(price) ? { ...price, text: toPrice(price) } : price);
+const withText = (price: Price): Price => (hasAmount(price) ? { ...price, text: toPrice(price) } : price);
 
 function toPriceColumn(findPrice: (plan: Plan) => Price | undefined): Omit<Column<Price>, 'put'> {
   return {
@@ -64,7 +64,7 @@ function toPriceColumn(findPrice: (plan: Plan) => Price | undefined): Omit<Colum
     },
     saysLess(plan, price) {
       const stored = findPrice(plan);
-      return saysOnlyCovered(price) && stored?.covered === true && isPriced(stored);
+      return saysOnlyCovered(price) && stored?.covered === true && hasAmount(stored);
     },
   };
 }
@@ -86,7 +86,7 @@ export function toBenefitColumn(code: string): Column<Price> {
     },
     hasNothingToRemove(plan) {
       const stored = findBenefit(plan, code);
-      return stored !== undefined && hasOtherValues(stored) && !isPriced(stored);
+      return stored !== undefined && hasOtherValues(stored) && !hasAmount(stored);
     },
   };
 }

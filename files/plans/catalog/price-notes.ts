@@ -1,12 +1,12 @@
 import { count } from '../../../src/lib/count.ts';
+import { hasAmount } from '../../../src/plan/care/cost-sharing.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { type Decision, isWritten } from '../decision.ts';
 import type { Finding } from '../layout.ts';
-import { isPriced } from './prices.ts';
 
 const listWithoutTerms = (plan: Plan | undefined): string[] =>
   (plan?.benefits ?? [])
-    .filter((benefit) => isPriced(benefit) && benefit.deductibleApplies === undefined)
+    .filter((benefit) => hasAmount(benefit) && benefit.deductibleApplies === undefined)
     .map(({ objectId }) => objectId);
 
 /** Collects a summary note about the prices that do not say if the deductible applies. */

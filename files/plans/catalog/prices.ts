@@ -1,5 +1,5 @@
 /** A whole price in one cell. It extends the grammar of `cost-sharing.ts` by what catalogs and the editor accept. */
-import { notCovered, type Price, readPrice } from '../../../src/plan/care/cost-sharing.ts';
+import { hasAmount, notCovered, type Price, readPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { readNumber, writeNumber } from '../../sheets/cells.ts';
 import type { Notation } from '../../sheets/notation.ts';
 import type { Parse } from '../../sheets/row.ts';
@@ -32,9 +32,6 @@ export function toUsualWords(text: string): string {
   return words;
 }
 
-export const isPriced = ({ copay, coinsurance }: Price): boolean =>
-  copay !== undefined || coinsurance !== undefined;
-
 /**
  * Returns the number of `0.25` or `20 after deductible`, where no sign or word says whether it is dollars or a share.
  */
@@ -63,7 +60,7 @@ export const readCatalogPrice: Parse<Price> = (text, notation) => {
     () => {},
     () => notation,
   );
-  if (read === undefined || !isPriced(read)) return undefined;
+  if (read === undefined || !hasAmount(read)) return undefined;
   const { text: _, deductibleApplies, ...amounts } = read;
   const namesDeductible = deductibleApplies !== undefined && words.includes('deductible');
   return { covered: true, ...amounts, ...(namesDeductible && { deductibleApplies }) };
@@ -80,7 +77,7 @@ const writeDollars = (amount: number): string => `$${writeNumber(amount).replace
 export function writeCatalogPrice(price: Price, writeCopay = writeDollars): string {
   const { covered = true, copay, coinsurance, per, deductibleApplies } = price;
   if (!covered) return notCovered;
-  if (!isPriced(price)) return 'Covered';
+  if (!hasAmount(price)) return 'Covered';
   const parts: string[] = [];
   if (copay) parts.push(`${writeCopay(copay)} copay`);
   if (coinsurance) parts.push(`${writePercent(coinsurance)} coinsurance`);

@@ -1,10 +1,10 @@
 /** Applies a column's qualifiers, such as `(plan pays)` or `(after deductible)`, to each of its prices. */
-import type { Price } from '../../../src/plan/care/cost-sharing.ts';
+import { hasAmount, type Price } from '../../../src/plan/care/cost-sharing.ts';
 import { exact, type Notation } from '../../sheets/notation.ts';
 import { type Cell, isMarked, textOf } from '../../sheets/row.ts';
 import { findCellNotation, isEmpty, isFault, toFault, toPriceCell } from './cells.ts';
 import type { Target } from './meanings.ts';
-import { isPriced, readBareNumber, readCatalogPrice, writeCatalogPrice, writePercent } from './prices.ts';
+import { readBareNumber, readCatalogPrice, writeCatalogPrice, writePercent } from './prices.ts';
 
 /** The bare number that stands for 100% in a column of percentages. Undefined if bare numbers could be dollars. */
 type Scale = 1 | 100 | undefined;
@@ -26,7 +26,7 @@ export function qualifyPrice(cell: Cell, { share, term }: Target, scale: Scale, 
   const price = stated && share === 'plan pays' ? toMemberShare(stated, text) : stated;
   if (price === undefined) return toFault(text);
   const usual: Price =
-    term && isPriced(price) ? { deductibleApplies: term === 'no deductible' ? 'no' : 'first' } : {};
+    term && hasAmount(price) ? { deductibleApplies: term === 'no deductible' ? 'no' : 'first' } : {};
   return toPriceCell(writeCatalogPrice({ ...usual, ...price }), [cell]);
 }
 

@@ -35,6 +35,8 @@ const isNotCovered = (text: string): boolean => /^not covered$/i.test(text);
 
 const shownRelations = { no: '', first: ' after deductible', also: ', then deductible' } as const;
 
+export const hasAmount = ({ copay, coinsurance }: Price): boolean => (copay ?? coinsurance) !== undefined;
+
 /** Says what a member pays, so that no price looks like another: a service that is not covered is not free. */
 export function toPrice(price: Price & { readonly tier?: string }): string {
   const { covered = true, copay, coinsurance, per, deductibleApplies = 'no', text, tier } = price;

@@ -3,8 +3,8 @@
  * one that cannot be read.
  */
 import type { Plan } from '../types.ts';
-import { type Price, writePrice } from './cost-sharing.ts';
-import { hasAmount, hasStaleText } from './stale-texts.ts';
+import { hasAmount, type Price, writePrice } from './cost-sharing.ts';
+import { hasStaleText } from './stale-texts.ts';
 
 const toAmounts = ({ covered = true, copay, coinsurance, per, deductibleApplies = 'no' }: Price): string =>
   `${covered} ${copay} ${coinsurance} ${per} ${deductibleApplies}`;

@@ -3,7 +3,7 @@
  * fields beside it, as "$20 copay" does beside a copay of 45. No write stores such a text.
  */
 import type { Benefit, Plan } from '../types.ts';
-import { notCovered, type Price, readPrice } from './cost-sharing.ts';
+import { hasAmount, notCovered, type Price, readPrice } from './cost-sharing.ts';
 
 /** A longer text is prose. */
 const maxTextLength = 200;
@@ -50,8 +50,6 @@ function listReadings(text: string): readonly Price[] {
   readings.set(text, prices);
   return prices;
 }
-
-export const hasAmount = ({ copay, coinsurance }: Price): boolean => (copay ?? coinsurance) !== undefined;
 
 /** A text may be rounded to cents, and to hundredths of a percent. */
 const hasSameAmounts = (a: Price, b: Price): boolean =>

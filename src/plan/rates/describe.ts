@@ -3,8 +3,7 @@
 import { count } from '../../lib/count.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { isObject, type Json } from '../../lib/json/value.ts';
-import { type Price, toMoney, toPrice } from '../care/cost-sharing.ts';
-import { hasAmount } from '../care/stale-texts.ts';
+import { hasAmount, type Price, toMoney, toPrice } from '../care/cost-sharing.ts';
 import { type CustomChild, isCustomFieldPath, isCustomPath, nameChild } from '../custom.ts';
 import { compareCustom, findDifference } from '../document/difference.ts';
 import { escapeStep } from '../document/tree.ts';

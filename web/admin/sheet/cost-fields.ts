@@ -1,8 +1,7 @@
 /** The rows of cost sharing: deductibles, maximums, and services of both kinds. */
-import { isPriced } from '../../../files/plans/catalog/prices.ts';
 import { readAmount } from '../../../files/sheets/cells.ts';
 import { byImportance } from '../../../src/plan/care/benefits.ts';
-import { type Price, toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
+import { hasAmount, type Price, toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { namedServices } from '../../../src/plan/care/service-words.ts';
 import { present } from '../../../src/plan/rates/make.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
@@ -76,7 +75,7 @@ const toOwnId = (plan: Plan, id: string): string => (id.startsWith(':') ? plan.o
 
 function withPrice(benefit: Benefit, price: Price): Benefit {
   const { copay, coinsurance, per, deductibleApplies, text, ...kept } = benefit;
-  return { ...kept, ...(isPriced(price) && { text: toPrice(price) }), ...price };
+  return { ...kept, ...(hasAmount(price) && { text: toPrice(price) }), ...price };
 }
 
 const usualServices = [

@@ -1,13 +1,12 @@
 /** A benefit's price in a cell of the sheet. It has the grammar of an import, and shows every term that is stored. */
 import {
-  isPriced,
   readBareNumber,
   readCatalogPrice,
   toUsualWords,
   writeCatalogPrice,
 } from '../../../files/plans/catalog/prices.ts';
 import { american } from '../../../files/sheets/notation.ts';
-import { type Price, toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
+import { hasAmount, type Price, toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { present } from '../../../src/plan/rates/make.ts';
 import { hasCommaBeforeCents } from '../../../src/plan/written-values.ts';
 import { withDoubts } from './doubts.ts';
@@ -18,16 +17,18 @@ export function toCellPrice(benefit: Price): Price {
   const { covered = true, copay, coinsurance, per, deductibleApplies, text } = benefit;
   if (!covered) return { covered };
   return present(
-    isPriced(benefit) ? { covered, copay, coinsurance, per, deductibleApplies } : { covered, text },
+    hasAmount(benefit) ? { covered, copay, coinsurance, per, deductibleApplies } : { covered, text },
   );
 }
 
 export const showPrice = (price: Price): string =>
-  isPriced(price) ? writeCatalogPrice(price, toMoney).replaceAll(/ copay| coinsurance/g, '') : toPrice(price);
+  hasAmount(price)
+    ? writeCatalogPrice(price, toMoney).replaceAll(/ copay| coinsurance/g, '')
+    : toPrice(price);
 
 /** Whether a price has an amount, but does not say whether the deductible applies. */
 export const lacksDeductibleTerm = (price: Price): boolean =>
-  isPriced(price) && price.deductibleApplies === undefined;
+  hasAmount(price) && price.deductibleApplies === undefined;
 
 /** @param shown the price that the text replaces */
 function readCellPrice(text: string, shown: Price = {}): Reading<Price> {
@@ -37,7 +38,7 @@ function readCellPrice(text: string, shown: Price = {}): Reading<Price> {
   const price = mayBeTypo(text) ? undefined : readCatalogPrice(text, american);
   if (price === undefined)
     return { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' };
-  return { value: isPriced(price) ? { ...findKeptTerms(price, text, shown), ...price } : price };
+  return { value: hasAmount(price) ? { ...findKeptTerms(price, text, shown), ...price } : price };
 }
 
 export const parseCellPrice = withDoubts('copay', readCellPrice);
