@@ -90,7 +90,7 @@ export async function* readBatches(table: Table, frame: Frame): AsyncGenerator<T
     }
     yield rows;
   }
-  const cut = table.isPlanFile ? table.describeCut?.() : undefined;
+  const cut = table.describeCut?.();
   if (cut !== undefined) throw new ExplainedError(cut);
 }
 

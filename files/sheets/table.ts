@@ -16,7 +16,7 @@ export interface Table {
   readonly sheet?: string | undefined;
   /** Set only for a CSV file. */
   readonly delimiter?: string;
-  /** Whether it is from a file of plans. There, a cut is an error, and the reader must act on a row's `doubts`. */
+  /** Whether it is from a file of plans. There, the reader must act on a row's `doubts`. */
   readonly isPlanFile?: boolean;
   /** Returns a message if the file seems to end within a row. Known when all rows were read. */
   readonly describeCut?: () => string | undefined;

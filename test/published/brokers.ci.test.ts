@@ -29,7 +29,7 @@ const follow = (name: string) => page.getByRole('link', { name, exact: true }).c
 const choose = (label: string, lines: readonly string[]) =>
   page
     .getByLabel(label)
-    .setInputFiles({ name: 'hr.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
+    .setInputFiles({ name: 'hr.csv', mimeType: 'text/csv', buffer: Buffer.from([...lines, ''].join('\n')) });
 
 async function expectShown(...parts: readonly (string | number)[]) {
   const main = page.getByRole('main');

@@ -5,7 +5,7 @@ const [a, b] = ['12345TX0010001', '12345TX0010002'];
 const header = 'Client,DOB,ZIP,Income,Plan,Effective Date,Status,Term Date,Product,Net Premium,Spouse DOB';
 const al = 'Al Ash,6/1/1986,77004,50000';
 const current = `${al},${a},1/1/2026,Active`;
-const read = (...lines) => readBook(new File([lines.join('\n')], 'b.csv'), 2027);
+const read = (...lines) => readBook(new File([`${lines.join('\n')}\n`], 'b.csv'), 2027);
 
 /** Each client's current plan, and the new one. */
 const summarize = ({ clients }) =>

@@ -2,7 +2,8 @@ import { expect, test } from 'bun:test';
 import { readBook } from './read-book.ts';
 
 const plan = '12345TX0010001';
-const read = (lines) => readBook(new File([lines.join('\n').replaceAll('PLAN', plan)], 'b.csv'), 2027);
+const read = (lines) =>
+  readBook(new File([[...lines, ''].join('\n').replaceAll('PLAN', plan)], 'b.csv'), 2027);
 const summarize = async (lines) =>
   (await read(lines)).clients.map(({ name, household, problems }) =>
     household ? `${name} ${household.income} ${household.people.map(({ age }) => age)}` : problems[0],

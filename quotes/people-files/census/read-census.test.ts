@@ -3,7 +3,8 @@ import { writeWorkbook } from '../../../files/sheets/write-workbook.ts';
 import { readCensus } from './read-census.ts';
 
 const day = '2027-03-15';
-const read = (lines, kind = 'small-group') => readCensus(new File([lines.join('\n')], 'c.csv'), kind, day);
+const read = (lines, kind = 'small-group') =>
+  readCensus(new File([[...lines, ''].join('\n')], 'c.csv'), kind, day);
 /** Each family as `40 38s 5d`, or why it is left out. */
 const toFamilies = ({ employees }) =>
   employees.map(
@@ -242,4 +243,12 @@ test.each([
   [['Name,Age', ...Array(5_001).fill('A,30')], 'more than 5,000 employees'],
 ])('refuses a file that cannot be quoted (%#)', async (lines, message) => {
   await expect(read(lines)).rejects.toThrow(message);
+});
+
+test('refuses a file that ends within a row, unless a line break shows that the row is complete', async () => {
+  const text = 'Name,Age,Tobacco\nAda,40,No\nBo,52';
+  await expect(readCensus(new File([text], 'c.csv'), 'small-group', day)).rejects.toThrow(
+    'c.csv may be cut off: it ends in row 3, after 2 of 3 cells.',
+  );
+  expect(toFamilies(await read([text]))).toEqual(['40', '52']);
 });

@@ -4,7 +4,7 @@ import { listMeanings, readMeaning, toLabel } from './columns.ts';
 import { readCensus } from './read-census.ts';
 
 const read = (text, kind = 'small-group', corrections = {}) =>
-  readCensus(new File([text.replaceAll(/\n +/g, '\n')], 'c.csv'), kind, '2027-01-01', corrections);
+  readCensus(new File([text.replaceAll(/\n +/g, '\n'), '\n'], 'c.csv'), kind, '2027-01-01', corrections);
 
 /** Each family as `40 38s 5d`, an ICHRA's income, or why the employee is left out. */
 async function summarize(...given) {

@@ -62,7 +62,7 @@ async function workThrough(page: Page, url: string): Promise<void> {
     page.getByLabel('Choose a client list').setInputFiles({
       name: 'book.csv',
       mimeType: 'text/csv',
-      buffer: Buffer.from([header, ...rows].join('\n')),
+      buffer: Buffer.from([header, ...rows, ''].join('\n')),
     });
 
   await page.goto(`${url}#view=clients`);
