@@ -14,6 +14,8 @@ export interface Table {
   readonly file: string;
   /** The sheet's name, if the file is a workbook. */
   readonly sheet?: string | undefined;
+  /** Whether its workbook also has sheets that are not opened, such as hidden ones. */
+  readonly isBesideUnread?: boolean | undefined;
   /** Set only for a CSV file. */
   readonly delimiter?: string;
   /** Whether it is from a file of plans. There, the reader must act on a row's `doubts`. */
@@ -116,7 +118,10 @@ async function openWorkbook(
 ): Promise<Table[]> {
   const tables: Table[] = [];
   for (const sheet of await readWorkbook(entries, name, isPlanFile))
-    tables.push(await toTable(name, sheet.name, sheet.batches));
+    tables.push({
+      ...(await toTable(name, sheet.name, sheet.batches)),
+      isBesideUnread: sheet.isBesideUnread,
+    });
   return tables;
 }
 

@@ -12,6 +12,7 @@ export interface Workbook {
     /** Reads the XML of the ranges that are formatted as tables. */
     readTables(listener: XmlListener): Promise<void>;
   }[];
+  readonly hasOtherSheets?: boolean;
   readonly strings: readonly string[];
   /** The runs of the strings that have several, or a struck-out one, by index. */
   readonly runs?: ReadonlyMap<number, readonly Run[]>;
@@ -91,7 +92,8 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   await read(pathOf('styles'), collectStyles(formats, struckStyles));
   const date1904 = settings.some((each) => isTrue(each['date1904']));
   const isCalculated = !calculation.some((each) => isTrue(each['fullCalcOnLoad']));
-  return { sheets, strings, runs, struckStyles, formats, date1904, isCalculated };
+  const hasOtherSheets = sheets.length < listed.length;
+  return { sheets, hasOtherSheets, strings, runs, struckStyles, formats, date1904, isCalculated };
 }
 
 /** A part of a rich text that has one format. */

@@ -20,6 +20,8 @@ export type EndsRow = (column: number, cell: Cell) => boolean;
 
 export interface Sheet {
   readonly name: string;
+  /** Whether the workbook also has sheets that are not opened, such as hidden ones. */
+  readonly isBesideUnread?: boolean | undefined;
   /** Yields the rows, from row 1 of the spreadsheet to the last one with a value. */
   batches(endsRow?: EndsRow): AsyncIterable<Cell[][]>;
 }
@@ -51,7 +53,11 @@ export async function readWorkbook(
     for (const { name, entry, readTables } of workbook.sheets) {
       const surveyed = await survey(workbook, entry, nameTable({ file, sheet: name }), used);
       if (annotates && surveyed.hasHiddenRows) await readTables(surveyed.filters);
-      sheets.push({ name, batches: (endsRow) => streamRows(workbook, entry, surveyed, endsRow, annotates) });
+      sheets.push({
+        name,
+        isBesideUnread: workbook.hasOtherSheets,
+        batches: (endsRow) => streamRows(workbook, entry, surveyed, endsRow, annotates),
+      });
     }
     return sheets;
   } catch (cause) {

@@ -20,7 +20,7 @@ import { type Column, listMeanings, type Purpose, readMeaning, toLabel } from '.
 import { findCensusHeader } from './header-rows.ts';
 import { ReviewError } from './review.ts';
 import { reviewColumn } from './review-column.ts';
-import { createHider, type Hide } from './secrets.ts';
+import { createHider, type Hide, maskSecrets } from './secrets.ts';
 
 export interface Corrections {
   readonly given?: readonly Correction[];
@@ -43,6 +43,9 @@ export interface OpenCensus {
   readonly require: (columns: readonly Column[], wanted: string) => void;
 }
 
+/** Nine digits count under any header, because some employers use that number as the ID. */
+const looksSecret = (text: string): boolean => maskSecrets(text) !== text;
+
 const hasPeople = ({ named }: CensusTable): boolean =>
   ['birth', 'age', 'dependent.birth', 'dependent.age'].some((name) => named.has(name));
 
@@ -63,10 +66,11 @@ export async function openCensus(
   const remembered = beginnings.flatMap((texts) => findSaved(saved, texts)?.corrections ?? []);
   const corrections = mergeCorrections(remembered, given);
   const hider = createHider();
-  let hasSecrets = false;
+  let mayHaveSecrets =
+    found.some(({ isBesideUnread }) => isBesideUnread) || beginnings.flat().some(looksSecret);
   const hide: Hide = (text, isInSecretColumn) => {
     const kept = hider(text, isInSecretColumn);
-    hasSecrets ||= kept !== text;
+    mayHaveSecrets ||= kept !== text || looksSecret(text);
     return kept;
   };
   const reading = { purpose, day, corrections, hide };
@@ -91,7 +95,7 @@ export async function openCensus(
     headers: first.header.texts,
     corrections,
     usesSaved: remembered.length > 0,
-    mayHaveSecrets: hasSecrets || all.length < found.length,
+    mayHaveSecrets: mayHaveSecrets || all.length < found.length,
     columns: tables.flatMap((table) => table.columns.map((column) => reviewColumn(column, table))),
   });
   const stop = (message: string): never => {

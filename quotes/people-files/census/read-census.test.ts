@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'bun:test';
+import { pack } from '../../../files/sheets/workbook.fixture.ts';
 import { writeWorkbook } from '../../../files/sheets/write-workbook.ts';
 import { readCensus } from './read-census.ts';
 
@@ -251,4 +252,26 @@ test('refuses a file that ends within a row, unless a line break shows that the 
     'c.csv may be cut off: it ends in row 3, after 2 of 3 cells.',
   );
   expect(toFamilies(await read([text]))).toEqual(['40', '52']);
+});
+
+describe('the review says that a file may have Social Security numbers', () => {
+  test.each([
+    [false, ['Employee ID,Age', '1001,40']],
+    [true, ['SSN,Age', '987-65-4321,40']],
+    [true, ['Owner: 987-65-4321,', 'Name,Age', 'Ada,40']],
+    [true, ['Employee ID,Age', ...Array.from({ length: 50 }, (_, at) => `${1001 + at},40`), '987654321,40']],
+  ])('%p for case %#', async (expected, lines) => {
+    expect((await read(lines)).review.mayHaveSecrets).toBe(expected);
+  });
+
+  test.each([
+    [false, []],
+    [true, [['state="hidden"', '<sheetData/>']]],
+  ])('%p for a workbook with the other sheets %j', async (expected, others) => {
+    const toRow = (...texts) =>
+      `<row>${texts.map((text) => `<c t="inlineStr"><is><t>${text}</t></is></c>`).join('')}</row>`;
+    const sheet = ['', `<sheetData>${toRow('Name', 'Age')}${toRow('Ada', '40')}</sheetData>`];
+    const file = new File([pack({ sheets: [sheet, ...others] })], 'c.xlsx');
+    expect((await readCensus(file, 'small-group', day)).review.mayHaveSecrets).toBe(expected);
+  });
 });
