@@ -2,26 +2,33 @@ import { touches } from '../../../../files/change-sets/authors.ts';
 import { Long } from '../../../ui/long.tsx';
 import { Author } from '../author.tsx';
 import type { Editor } from '../editor.ts';
-import { settleJson } from './draft.ts';
-
-const show = (value: unknown): string => JSON.stringify(value) ?? 'removed';
+import { describeConflict, settleJson } from './draft.ts';
 
 export function JsonConflicts({ editor }: { readonly editor: Editor }) {
   const { draft, plans, jsonOutcome, change } = editor;
   const { json } = draft;
-  if (json === undefined || !jsonOutcome?.conflicts.length) return null;
+  const stored = plans.find(({ objectId }) => objectId === json?.objectId);
+  if (json === undefined || stored === undefined || !jsonOutcome?.conflicts.length) return null;
+  const lines = jsonOutcome.conflicts.flatMap((conflict) =>
+    describeConflict(conflict, stored).map((line) => ({ ...conflict, ...line })),
+  );
   const settle = (keepsMine: boolean) =>
     change(() => ({ ...draft, json: settleJson(json, plans, keepsMine) }));
   return (
     <div class="row report failed">
       <div role="alert">
         The same values were changed while you were editing. Nothing is saved yet.
-        <Long of={jsonOutcome.conflicts}>
-          {({ path, mine, theirs }) => (
-            <p key={path}>
-              <b>{path}</b>:{' '}
-              <Author key={show(theirs)} objectId={json.objectId} isSought={(each) => touches(each, path)} />{' '}
-              has {show(theirs)}, and yours is {show(mine)}.
+        <Long of={lines}>
+          {({
+            path,
+            theirs,
+            name,
+            from = theirs === undefined ? 'removed it' : 'changed it',
+            to = 'different',
+          }) => (
+            <p key={`${path} ${name} ${from}`}>
+              <b>{name}</b>: <Author objectId={json.objectId} isSought={(each) => touches(each, path)} /> has{' '}
+              {from}, and yours is {to}.
             </p>
           )}
         </Long>

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import sample from '../../../../examples/plan.json' with { type: 'json' };
 import type { Plan } from '../../../../src/plan/types.ts';
-import { applyJson, checkJson, settleJson } from './draft.ts';
+import { applyJson, checkJson, describeConflict, settleJson } from './draft.ts';
 import { toText } from './text.ts';
 
 const benefit = {
@@ -60,4 +60,18 @@ test('what the text leaves out is kept, and is no conflict with the changes of o
     }),
     conflicts: [],
   });
+});
+
+test.each([
+  [{ planType: 'PPO' }, { planType: 'HMO' }, { name: 'Plan type', from: 'PPO', to: 'HMO' }],
+  [
+    { benefits: [{ ...benefit, copay: 30, text: undefined }] },
+    { benefits: [{ ...benefit, copay: undefined, coinsurance: 0.2 }] },
+    { name: 'Visit', from: '$30 copay', to: '20% coinsurance' },
+  ],
+  [{ benefits: [] }, { benefits: [{ ...benefit, copay: 45 }] }, { name: 'Visit', to: '$45 copay' }],
+])('a conflict of %j with %j is told in words', (theirs, mine, line) => {
+  const stored = JSON.parse(toText(toPlan(theirs)));
+  const { conflicts } = applyJson(edit(mine), [stored]);
+  expect(conflicts.flatMap((conflict) => describeConflict(conflict, stored))).toEqual([line]);
 });

@@ -8,6 +8,7 @@ import { findNow } from '../../../../src/lib/days.ts';
 import { completePlan } from '../../../../src/plan/brief/complete.ts';
 import { dropOutdatedTexts } from '../../../../src/plan/care/outdated-texts.ts';
 import { type Conflict, mergePlans } from '../../../../src/plan/document/merge.ts';
+import { type ChangeLine, describeRevisions } from '../../../../src/plan/rates/describe.ts';
 import type { Plan } from '../../../../src/plan/types.ts';
 import { type Mistake, readText, toText } from './text.ts';
 
@@ -47,6 +48,12 @@ export function applyJson(json: JsonDraft, plans: readonly Plan[], keepsMine = f
   if (toText(theirs) === json.base) return { plan: mine, conflicts: [] };
   const merge = () => (keepsMine ? mergePlans(base, theirs, mine) : mergePlans(base, mine, theirs));
   return ifValid(merge) ?? { conflicts: [] };
+}
+
+/** Says in words what each side of a conflict has: `from` is theirs, and `to` is the user's. */
+export function describeConflict({ path, theirs, mine }: Conflict, stored: Plan): ChangeLine[] {
+  const change = { path, from: theirs, to: mine };
+  return ifValid(() => describeRevisions(stored, [[change]]).flat()) ?? [{ name: path }];
 }
 
 /** Brings the others' changes into the text, and decides all conflicts one way. */
