@@ -4,7 +4,8 @@
  * the change moved an object, such as a benefit, between plans, those plans form one unit. A unit that takes several
  * transactions is left partly undone if a later one fails.
  *
- * A dry run checks all units first, because only that finds the moved objects. A preview ends there.
+ * A dry run checks all units first, because only that finds the moved objects. A preview ends there. A change that only
+ * created plans, such as a first import, has taken no object from any plan, so it is undone without that check.
  *
  * Most units have one write for each variant, and go to the API's `undo` action in batches. The other units, and those
  * that the API refuses, are handled one at a time. Their final state is calculated here, validated, and stored in as
@@ -109,7 +110,7 @@ export class Reversal {
       await this.#record(this.#last, own.reverse().map(toItem));
     }
     const batcher = new Batcher();
-    for (const pass of [this.#check, this.#last]) {
+    for (const pass of this.#edits.every(isCreation) ? [this.#last] : [this.#check, this.#last]) {
       while (pass.open.size > 0 && !signal?.aborted) {
         await this.#advance(pass, batcher);
         (pass === this.#last ? onProgress : this.onCheck)?.(pass.tally.result);
@@ -251,6 +252,10 @@ function findUndoToContinue(edits: readonly Written[], undos: readonly Written[]
   const [latest] = listEdits([...edits, ...ofWholeChange]);
   return latest && ofWholeChange.includes(latest) ? toChangeId(latest) : undefined;
 }
+
+/** A copy that `recover` has made is no creation: it stands for its original, which may have replaced a plan. */
+const isCreation = ({ operation, copyOf }: Written): boolean =>
+  operation === 'create' && copyOf === undefined;
 
 /** Whether the change wrote a plan only once, and that write is already undone or can go to the API's `undo` action. */
 const isPlain = ({ writes, undos, edit }: Trail): boolean =>
