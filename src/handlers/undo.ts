@@ -20,11 +20,10 @@ export function reverse(
 ) {
   const toPlan = (plan: Json) => toResult(plan, undone, maxBytes, [before, current?.body]);
   if (before === undefined) return { refused: missing('The history has no plan before this revision.') };
-  if (undone.body === undefined) {
-    // The undone revision deleted the plan. If the plan exists now, someone has created it again since.
-    if (current !== undefined) return conflict(obstacles.recreated);
-    return toPlan(JSON.parse(before));
-  }
+  // Usually the plan is still as the revision left it, and there are no later changes to keep.
+  if (current?.body === undone.body) return toPlan(JSON.parse(before));
+  // The undone revision deleted the plan, so someone has created it again since.
+  if (undone.body === undefined) return conflict(obstacles.recreated);
   if (current === undefined) return { refused: missing(obstacles.deleted) };
   const result = reverseChange(JSON.parse(before), JSON.parse(undone.body), JSON.parse(current.body));
   return 'reason' in result ? conflict(result.reason, result.conflicts) : toPlan(result.plan as JsonObject);
