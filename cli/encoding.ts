@@ -7,7 +7,7 @@ import { toPrintable } from '../src/lib/printable.ts';
 export const encodingOption = {
   encoding: {
     value: 'NAME',
-    text: "The encoding of text files that are not in UTF-8, such as windows-1252 or macintosh for Excel's plain CSV.",
+    text: "The encoding of text files without a byte order mark, such as windows-1252 or macintosh for Excel's plain CSV. Default: utf-8.",
   },
 } as const satisfies Options;
 

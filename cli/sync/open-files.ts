@@ -22,7 +22,7 @@ export interface Opening {
   readonly choices: ColumnChoices;
   /** The value of `--corrections`. */
   readonly corrections: string | undefined;
-  /** The encoding of files that are not in UTF-8. */
+  /** The encoding of files without a byte order mark. Default: UTF-8. */
   readonly encoding: string | undefined;
 }
 

@@ -24,21 +24,12 @@ test.each([
   ['gzipped Mac Roman', gzipSync(raw('Ni\x96os \xd0')), 'macintosh'],
   ['joined gzip files', Buffer.concat([gzipSync('Niños'), gzipSync(' –')]), undefined],
   ['UTF-16 without a mark', utf16('Niños –'), 'utf-16le'],
-  ['UTF-8, although another encoding is named', Buffer.from('Niños –'), 'windows-1252'],
   ['marked UTF-16LE', utf16('\uFEFFNiños –'), undefined],
   ['marked UTF-16BE', utf16('\uFEFFNiños –').swap16(), undefined],
   ['marked UTF-8, whose mark outranks the named encoding', Buffer.from('\uFEFFNiños –'), 'macintosh'],
   ['marked UTF-16, whose mark outranks the named encoding', utf16('\uFEFFNiños –'), 'macintosh'],
 ])('reads %s in chunks of any size', async (_, bytes, encoding) => {
   for (const size of [1, 3, 100]) expect(await read(bytes, encoding, size)).toBe('Niños –');
-});
-
-test.each([
-  ['whose first accent happens to be valid UTF-8', raw('JOS\xc9\x92S,Jos\xe9'), 'JOSÉ’S,José'],
-  ['that ends with its only accent', raw('Jos\xe9'), 'José'],
-  ['in UTF-8 that is longer than the sample', Buffer.from('–'.repeat(400_000)), '–'.repeat(400_000)],
-])('with a named encoding, reads a file %s', async (_, bytes, text) => {
-  expect(await read(bytes, 'windows-1252')).toBe(text);
 });
 
 test.each(['\n', '\r\n', '\r'])(

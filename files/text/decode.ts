@@ -41,9 +41,9 @@ const others: readonly (readonly [beginning: string, name: string])[] = [
 ];
 
 /**
- * Yields the text of a file as UTF-8, and unpacks gzip. `encoding` applies if the file has no byte order mark, and is
- * not in UTF-8. UTF-8 is passed on as it is, with any mark, so that a reader of JSON can refuse a single line. Other
- * readers check it with `requireUtf8`.
+ * Yields the text of a file as UTF-8, and unpacks gzip. The file's encoding is that of its byte order mark, or else
+ * `encoding`, and is never guessed. UTF-8 is passed on as it is, with any mark, so that a reader of JSON can refuse a
+ * single line. Other readers check it with `requireUtf8`.
  *
  * @throws {ExplainedError} if the file is not text
  */
@@ -60,10 +60,7 @@ export async function* toUtf8(
   // UTF-16 without a mark is valid UTF-8, but every other character is NUL.
   if (!decoder.encoding.startsWith('utf-16') && beginning.subarray(0, 2).includes(0))
     throw new EncodingError({ file: 'the file', line: 1, readings: readAsUtf16(beginning) });
-  if (decoder.encoding === 'utf-8') yield* whole;
-  // In these encodings, a byte below 128 need not be a character of ASCII.
-  else if (/^(?:utf-16|iso-2022)/.test(decoder.encoding)) yield* convert(whole, decoder);
-  else yield* convertUnlessUtf8(whole, decoder);
+  yield* decoder.encoding === 'utf-8' ? whole : convert(whole, decoder);
 }
 
 /**
@@ -182,29 +179,6 @@ async function* unpack(packed: Chunks): Chunks {
     const joined = 'Or it is several gzip files in one, which a browser cannot read. Then unpack it first.';
     const damaged = 'The gzip file is damaged or incomplete.';
     throw new ExplainedError('Bun' in globalThis ? damaged : `${damaged} ${joined}`, { cause });
-  }
-}
-
-/** How much of a file, from its first byte outside ASCII, must be valid UTF-8 for the file to count as UTF-8. */
-const sampleBytes = 2 ** 20;
-
-/**
- * A job may still name an encoding after its export has changed to UTF-8, or a command's files may differ. "José" would
- * then become "JosÃ©". Text in another encoding is hardly ever valid UTF-8.
- */
-async function* convertUnlessUtf8(source: Chunks, decoder: TextDecoder): Chunks {
-  for await (const chunk of source) {
-    const at = chunk.findIndex((byte) => byte > 0x7f);
-    yield at === -1 ? chunk : chunk.subarray(0, at);
-    if (at === -1) continue;
-    async function* readRest(): Chunks {
-      yield chunk.subarray(at);
-      yield* source;
-    }
-    const { beginning, whole } = await peek(readRest(), ({ length }) => length > sampleBytes);
-    const strict = new TextDecoder('utf-8', { fatal: true });
-    const text = tryDecode(strict, beginning.subarray(0, sampleBytes), beginning.length > sampleBytes);
-    return yield* text === undefined ? convert(whole, decoder) : whole;
   }
 }
 
