@@ -164,12 +164,12 @@ export class Row {
   /**
    * Like `read`, but also reports a blank cell and a placeholder.
    *
-   * @param what the noun in the message about a missing column: "a new plan needs this column"
+   * @param what the noun in the message about a missing column: "this plan needs the column"
    */
   require<Value>(column: string, parse: Parse<Value>, what = 'plan'): Value | undefined {
     const { value } = this.cell(column, parse);
     if (value === undefined)
-      this.unreadable(column, this.has(column) ? undefined : `is missing: a new ${what} needs this column`);
+      this.unreadable(column, this.has(column) ? undefined : `is missing: this ${what} needs the column`);
     return value;
   }
 
