@@ -7,8 +7,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readBlock } from '../support/manual.ts';
 import { until } from '../support/until.ts';
-import { imageSources, isInClone, unpack } from '../upgrade/unpack-service.ts';
-import { lastOfFormat3 } from '../upgrade/way-back.ts';
+import { imageSources, isInClone, lastOfFormat3, unpack } from '../upgrade/unpack-service.ts';
 import { type Engine, startEngine } from './engine.ts';
 import { prepareInstallation, standIns, tar } from './installation.ts';
 

@@ -11,8 +11,8 @@ import { until } from '../support/planbase.ts';
 import { launchRole, type OwnRole } from '../support/role.ts';
 import { openStack } from '../support/stack.ts';
 import { request } from './checks.ts';
-import { isInClone, unpackService } from './unpack-service.ts';
-import { deleteStore, lastOfFormat3 } from './way-back.ts';
+import { isInClone, lastOfFormat3, unpackService } from './unpack-service.ts';
+import { deleteStore } from './way-back.ts';
 
 const roles = ['api', 'relay', 'search-consumer', 'history-consumer'] as const;
 const waitMs = 120_000;

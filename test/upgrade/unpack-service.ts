@@ -1,6 +1,9 @@
 import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+/** The last release that uses format 3. Delete its tests when the manual no longer has the way back to it. */
+export const lastOfFormat3 = 'b4a85077';
+
 /** A shallow clone lacks earlier commits. */
 export const isInClone = (commit: string) => Bun.spawnSync(['git', 'cat-file', '-e', commit]).success;
 

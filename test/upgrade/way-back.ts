@@ -4,9 +4,6 @@ import { readBlock } from '../support/manual.ts';
 import { elasticsearch } from '../support/planbase.ts';
 import type { Stack } from '../support/stack.ts';
 
-/** The last release that uses format 3. Delete its tests when the manual no longer has the way back to it. */
-export const lastOfFormat3 = 'b4a85077';
-
 /** Deletes a store's keys and indices with the commands of the manual's way back. */
 export async function deleteStore({ names, redis }: Stack, redisUrl = redis.url): Promise<void> {
   const commands = readBlock('upgrade', 'Go back to 1.7.2', '**With systemd,**')
