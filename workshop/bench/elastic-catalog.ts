@@ -54,6 +54,7 @@ const ratedAges = [0, ...Array.from({ length: 50 }, (_, at) => 15 + at)];
 
 /** Adds what makes a real plan large, although no search reads it: its prices in words, and its rates by age. */
 function toRealSize({ benefits = [], premiums = [], ...plan }: Plan, number: number): Plan {
+  // Any amounts with cents will do.
   const toPremium = (age: number) => (30_000 + number + 1_237 * age) / 100;
   const prices = Object.fromEntries(ratedAges.map((age) => [age, toPremium(age)]));
   return {
