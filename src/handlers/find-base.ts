@@ -34,7 +34,8 @@ export async function findBase(
   }
   if (base === undefined) return searchBase(context, owner, later, signal);
   if (base === 0 || operation === 'create') return { base: undefined };
-  const found = await findRevision(context, owner, plan, base);
+  // The commit links only to a revision of the same organization.
+  const found = await findRevision(context, owner, plan, base, { isOwn: true });
   if (found !== undefined) return { base: found };
   return refuse(`Revision ${revision} replaced revision ${base}, which has been erased or lost.`);
 }

@@ -49,7 +49,10 @@ test('the history finds a revision by its ID, and knows that the ID is shared', 
   const { search, names, revision } = await startWithTwins();
   for (const plan of ['gold', key])
     expect(await getDocument(search, { plan, org: twin._org }, `${revision}`)).toMatchObject({ plan: key });
-  expect(await getDocument(search, { plan: 'gold', org: first._org }, `${revision}`)).toBeUndefined();
+  for (const isOwn of [false, true])
+    expect(
+      await getDocument(search, { plan: 'gold', org: first._org, isOwn }, `${revision}`),
+    ).toBeUndefined();
   expect((await search.get({ index: names.history, id: `${revision}`, routing: 'gold' }))._routing).toBe(
     'gold',
   );
