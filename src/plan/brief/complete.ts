@@ -70,7 +70,7 @@ function copyTree(node: TreeNode, object: JsonObject): JsonObject {
 }
 
 function supply(object: JsonObject, values: JsonObject): void {
-  for (const [name, value] of Object.entries(values)) if (object[name] === undefined) object[name] = value;
+  for (const name in values) if (object[name] === undefined) object[name] = values[name] ?? null;
 }
 
 /** Lists the IDs that a plan, or a part of one, states. */
@@ -132,7 +132,8 @@ function supplyTheRest(
   newIds: NewIds,
   org = object['_org'] ?? null,
 ): void {
-  supply(object, { _org: org, ...node.constants });
+  if (object['_org'] === undefined) object['_org'] = org;
+  supply(object, node.constants);
   for (const child of node.children) {
     for (const each of listChildren(object, child)) {
       if (each['objectId'] === undefined)

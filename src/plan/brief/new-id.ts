@@ -39,6 +39,8 @@ function toSlug(label: string): string {
 
 /** If an ID is too long, replaces its end by a hash of the whole. */
 function shorten(id: string): string {
+  // A text has no more code points than code units, so most IDs need not be split.
+  if (id.length <= maxIdLength) return id;
   const characters = [...id];
   if (characters.length <= maxIdLength) return id;
   const ending = `~${hash(characters)}${hash(characters.toReversed())}`;
