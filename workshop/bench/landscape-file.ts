@@ -1,6 +1,6 @@
 /** Writes the market of `federal-market.ts` as the landscape workbook, with the size and shape of the real one. */
 
-import { toLimits, toRate } from './federal-files.ts';
+import { toEhbShare, toLimits, toRate } from './federal-files.ts';
 import type { StandardPlan } from './federal-market.ts';
 import { pack } from './harness/zip.ts';
 
@@ -81,7 +81,7 @@ const columns: readonly Column[] = [
   ['Plan ID (Standard Component)', ({ plan }) => plan.id],
   ['Rating Area', ({ area }) => `Rating Area ${area}`],
   ...repeat(11, (at) => [`Link ${at}`, ({ plan }) => `https://insurer.example/${at}?plan=${plan.id}`]),
-  ['EHB Percent of Total Premium', ({ plan }) => 1 - (plan.number % 40) / 1_000, styles.percent],
+  ['EHB Percent of Total Premium', ({ plan }) => toEhbShare(plan), styles.percent],
   ...premiumColumns,
   ...listCostColumns('01', 'Standard'),
   ...listCostColumns('04', '73 Percent'),
