@@ -28,11 +28,6 @@ export interface Range {
 const maxRows = 1_048_576;
 const maxRowLength = 2 ** 20;
 
-/** The most common kind of cell: without a prefix, formula, rich text, or anything to decode. */
-const plainCell =
-  /<c r="([A-Z]+)\d+"(?: s="(\d+)")?(?: t="(\w+)")?(?:><v>([^<&\r]*)<\/v><\/c>|><is><t>([^<&\r]*)<\/t><\/is><\/c>|\/>)/y;
-const nextPlainCell = new RegExp(plainCell, 'g');
-
 /** Returns 27 for `AB12`. */
 function toColumn(reference: string): number {
   let number = 0;
@@ -72,32 +67,6 @@ export class SheetParser implements XmlListener {
   /** Skips the remaining cells of the current row, without reporting or checking them. */
   skipRow(): void {
     this.#isSkipped = true;
-  }
-
-  findAhead(xml: string, start: number): number | undefined {
-    nextPlainCell.lastIndex = start;
-    return nextPlainCell.exec(xml)?.index;
-  }
-
-  /**
-   * A fast path that reads consecutive plain cells with a regular expression. CMS's landscape file, which lists the
-   * plans of each county, has 9 million cells, too many to read tag by tag.
-   */
-  readAhead(xml: string, start: number): number {
-    if (this.#cell !== undefined) return start;
-    for (let at = start; ; at = plainCell.lastIndex) {
-      plainCell.lastIndex = at;
-      if (this.#isSkipped) {
-        if (plainCell.test(xml)) continue;
-        return at;
-      }
-      const match = plainCell.exec(xml);
-      if (match === null) return at;
-      const cell = this.#openCell(match[1], match[2], match[3]);
-      cell.value = match[5] === undefined ? match[4] : decodeCodes(match[5]);
-      this.#count(cell.value ?? '');
-      this.#closeCell(cell);
-    }
   }
 
   open(name: string, attributes: () => Attributes): void {

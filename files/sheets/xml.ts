@@ -11,12 +11,6 @@ export interface XmlListener {
   open(name: string, attributes: () => Attributes): void;
   close?(name: string): void;
   text?(text: string): void;
-  /** Returns where `readAhead` should be tried next, from `start` on. That may be in a comment or CDATA section. */
-  findAhead?(xml: string, start: number): number | undefined;
-  /**
-   * A fast path that may consume whole elements from `start`, bypassing the parser. Returns the position after them.
-   */
-  readAhead?(xml: string, start: number): number;
 }
 
 /** The parser holds a tag or text until it ends. A cell has at most 32,767 characters. */
@@ -32,7 +26,6 @@ export async function* streamXml(
 ): AsyncGenerator<void, void, undefined> {
   let depth = 0;
   let sinceTag = 0;
-  let tags = 0;
   const fail = (error: Error) => {
     throw error;
   };
@@ -40,37 +33,14 @@ export async function* streamXml(
   parser.on('openTag', (name, attributes) => {
     if (++depth > maxDepth) throw new Error('its XML is nested too deeply');
     sinceTag = 0;
-    tags++;
     listener.open(withoutPrefix(name), attributes);
   });
   parser.on('closeTag', (name) => {
     depth--;
-    tags++;
     listener.close?.(withoutPrefix(name));
   });
   parser.on('text', (text) => listener.text?.(decodeXml(text)));
   parser.on('cdata', (text) => listener.text?.(text));
-
-  /** Feeds the parser everything that the listener's `readAhead` does not consume. */
-  const write = (xml: string) => {
-    let at = 0;
-    for (;;) {
-      const start = listener.findAhead?.(xml, at + 1);
-      if (start === undefined) break;
-      // `start` is outside of comments and CDATA only if the parser reports the last `<` before it as a tag.
-      const lastTag = Math.max(at, xml.lastIndexOf('<', start - 1));
-      parser.write(xml.slice(at, lastTag));
-      const tagsBefore = tags;
-      parser.write(xml.slice(lastTag, start));
-      at = start;
-      // No tag was reported, so the fast path is given up for this chunk. The parser rescans an unfinished comment on
-      // each write, so further tries could take quadratic time.
-      if (tags === tagsBefore) break;
-      at = listener.readAhead?.(xml, start) ?? start;
-      if (at > start) sinceTag = 0;
-    }
-    parser.write(xml.slice(at));
-  };
 
   let rest = '';
   const decoder = new TextDecoder('utf-8', { fatal: true });
@@ -79,7 +49,7 @@ export async function* streamXml(
     const xml = rest + decoder.decode(chunk, { stream: true });
     // The last tag waits for the next chunk: in half an attribute value, saxen takes a `>` for the end of the tag.
     const end = Math.max(0, xml.lastIndexOf('<'));
-    write(xml.slice(0, end));
+    parser.write(xml.slice(0, end));
     rest = xml.slice(end);
     if (sinceTag > maxTokenLength) throw new Error('its XML has a text of more than 1 MiB');
     yield;
