@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, resolve } from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
@@ -36,7 +37,10 @@ async function listMissing(command: string, entries: readonly string[], followsL
 test.each(names.filter((name) => chooseSet(name) === 'clients'))(
   'the packages installed for the command %s cover all of its imports',
   async (name) => {
-    expect(await listMissing(name, ['cli/run.ts', `cli/commands/${name}.ts`], true)).toEqual([]);
+    const file = [`cli/commands/${name}.ts`, `quotes/cli/commands/${name}.ts`].find((path) =>
+      existsSync(join(root, path)),
+    );
+    expect(await listMissing(name, ['cli/run.ts', file], true)).toEqual([]);
   },
 );
 
