@@ -1,5 +1,6 @@
 /** An API with `INSURANCE=off`, beside the instance's own on the same store. */
 import { afterAll, expect, test } from 'bun:test';
+import { dirname } from 'node:path';
 import { withToken } from '../../cli/sign-in/me.ts';
 import { hasInsurance } from '../../cli/up/has-insurance.ts';
 import { verifyInstallation } from '../../cli/verify/verify-installation.ts';
@@ -111,9 +112,11 @@ test('a write still drops a text that reads as another price', async () => {
 });
 
 // Last, because it ends the process.
-test('with INSURANCE=off, the API loads no rules of quotes', async () => {
+test('with INSURANCE=off, the API loads only the insurance rules that writes need', async () => {
   await role.stop();
   const modules = role.log().find(({ msg }) => msg === 'modules')['modules'] as string[];
-  expect(modules).toContain('quotes/handlers/off.ts');
-  expect(modules.filter((path) => !/^(src|quotes\/handlers)\//.test(path))).toEqual([]);
+  const folders = modules
+    .filter((path) => !/^(src|quotes\/handlers)\//.test(path))
+    .map((path) => dirname(path));
+  expect(new Set(folders)).toEqual(new Set(['quotes/rules/drugs']));
 });
