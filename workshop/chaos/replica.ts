@@ -27,6 +27,6 @@ export function keepReplica({ url, token }: Api): () => Promise<Versions> {
     finished = true;
     await following;
     await follower.catchUp();
-    return new Map([...follower.plans].map(([plan, text]) => [plan, { text }]));
+    return new Map([...follower.plans.values()].map((text) => [JSON.parse(text).objectId, { text }]));
   };
 }
