@@ -33,7 +33,7 @@ export class PlanFile {
   /**
    * @param offset the `end` of the line after which to continue, in a file with the same contents
    * @param maxBytes of a line; the bytes of longer ones are dropped
-   * @param encoding of a file that is not in UTF-8
+   * @param encoding of a file without a byte order mark. Default: UTF-8
    */
   constructor(source: Chunks, offset: number, maxBytes: number, encoding?: string) {
     this.#source = source;
