@@ -10,17 +10,18 @@ export function toChangeHeaders(changeSet: string, name: string): Record<string,
   return { 'change-set': changeSet, 'change-reason': toHeaderText(name) };
 }
 
-/** Returns the usual name of an import. Later imports look for it in the history, so it must not change. */
-export function nameImport([first, ...others]: readonly string[]): string {
-  if (first === undefined) return 'Imported from standard input';
-  return `Imported ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`;
-}
-
 /**
  * The prefix of the name of an import that stores JSON as it is, over any edits. Its lines have no revision, so they
  * cannot have marks. It is stored, so it must not change.
  */
 export const overwritingImport = 'Imported over any edits: ';
+
+/** Returns the usual name of an import. Later imports look for it in the history, so it must not change. */
+export function nameImport(files: readonly string[], isOverwriting = false): string {
+  const [first = 'from standard input', ...others] = files;
+  const prefix = isOverwriting ? overwritingImport : 'Imported ';
+  return `${prefix}${first}${others.length > 0 ? ` and ${others.length} more` : ''}`;
+}
 
 /** The prefix of the name that the web app's editor gives an undo of one plan. It is stored, so it must not change. */
 export const singlePlanUndo = 'Undid a change to ';
