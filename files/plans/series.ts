@@ -15,9 +15,15 @@ export function findSeries({ _org, planYear, state, attributes = {} }: Series): 
   return { _org, planYear, attributes, state: isFromCms({ attributes }) ? state : undefined };
 }
 
+/** The attributes that tell where a plan comes from, with the values that Planbase itself gives them. */
+const origins = { source: 'cms-puf', fictional: 'Yes' };
+
+/** What `findOrigin` returns for plans from CMS files, and for the example plans. */
+export const builtInOrigins = Object.entries(origins).map((entry) => entry.join(':'));
+
 /** Returns the attribute that tells where a plan comes from, as a list's filter. Example plans are no part of others' files. */
 export function findOrigin({ attributes = {} }: Series): string | undefined {
-  const name = ['source', 'fictional'].find((each) => attributes[each] !== undefined);
+  const name = Object.keys(origins).find((each) => attributes[each] !== undefined);
   return name && `${name}:${attributes[name]}`;
 }
 
