@@ -260,6 +260,12 @@ function upgradeSecondVersion(list: ClientList): ClientList {
   return { ...list, clients };
 }
 
+/** In a list that records no edits, an empty phone number stands for the export's, instead of hiding it. */
+function dropUnrecordedBlank(client: SavedClient): SavedClient {
+  const { phone, ...others } = client;
+  return phone === '' && client.edits?.phone === undefined ? others : client;
+}
+
 const format = 'planbase-clients';
 const version = 3;
 
@@ -281,7 +287,8 @@ export function parseList(json: string, now: Date): ClientList {
   const list = stored.version === 2 ? upgradeSecondVersion(readCurrent(stored)) : readCurrent(stored);
   const keys = list.clients.map(({ key }) => key);
   const isWhole = list.clients.every(({ id, key }) => id !== '' && key <= list.lastKey);
-  return isWhole && new Set(keys).size === keys.length ? list : refuse();
+  if (!isWhole || new Set(keys).size !== keys.length) refuse();
+  return { ...list, clients: list.clients.map(dropUnrecordedBlank) };
 }
 
 /** More than browsers store for a host. */

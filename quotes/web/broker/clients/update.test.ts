@@ -155,7 +155,14 @@ describe('a copy', () => {
 
 test('a phone number that the broker has cleared stays away', async () => {
   const { list } = await importRows(changeClient(worked, 1, { phone: '' }), [rosa], header);
-  expect(list.clients.map((client) => findContact(client).phone)).toEqual(['']);
+  const { clients } = parseList(writeList(list), now);
+  expect(clients.map((client) => findContact(client).phone)).toEqual(['']);
+});
+
+test("an empty phone number in a list that records no edits leaves the export's", async () => {
+  const { list } = await importRows(empty, [rosa], header);
+  const stored = writeList({ ...list, clients: [{ ...list.clients[0], phone: '' }] });
+  expect(findContact(parseList(stored, now).clients[0]).phone).toBe('713-555-0140');
 });
 
 describe('an unreadable value', () => {
