@@ -52,6 +52,11 @@ test('an imported plan has no copay, and is found by the highest of its benefits
   for (const range of [{ gte: 1 }, { gte: 0 }])
     expect(readKeys((await send('POST', '/v1/search', byChild(range))).hits)).toEqual(['fixed']);
 
+  const query = { bool: { filter: [{ term: { relation: 'planCostShare' } }, { term: { copay: 300 } }] } };
+  expect((await send('POST', '/v1/search', { query })).hits.map(({ source }) => source)).toEqual([
+    (await read('fixed')).plan.planCostShares,
+  ]);
+
   // The first form is answered from the index alone, and the second from the stored plan.
   for (const _source of [['planCostShares'], true]) {
     const search = { query: { term: { 'planCostShares.copay': 300 } }, _source };

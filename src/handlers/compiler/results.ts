@@ -68,6 +68,8 @@ function selectSource(wanted: HitOptions['source'], source: RawHit['_source'] = 
   const selected: Record<string, unknown> = {};
   for (const field of listSourceFields(wanted)) {
     const value = source[field];
+    // A copay in a list is only for finding the plan, which does not store it: see `markDerivedCopay`.
+    if (field === 'copay' && Array.isArray(value)) continue;
     if (value !== undefined) selected[field] = value;
   }
   return selected;
