@@ -73,8 +73,6 @@ export type Finding =
       readonly commandHint?: string;
       /** Whether the result may not be what the file's author meant. */
       readonly isWarning?: true;
-      /** Whether the file seems to be cut off or damaged, which stops a sync. */
-      readonly isDamage?: true;
     };
 
 /**

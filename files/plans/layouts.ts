@@ -86,6 +86,7 @@ function offerCatalog(files: PlanFiles): PlanFiles {
 function openLayouts(files: readonly OpenedFile[]): PlanFiles | undefined {
   const found = new Map<Layout, Table[]>();
   const notes: string[] = [];
+  const gaps: string[] = [];
   for (const { file, tables } of files) {
     const skipped: Table[] = [];
     for (const table of tables) {
@@ -96,7 +97,7 @@ function openLayouts(files: readonly OpenedFile[]): PlanFiles | undefined {
     const warnings = skipped.flatMap((table) => [...(table.warnings ?? [])]);
     if (skipped.length === tables.length)
       throw new ExplainedError([explainSkipped(nameOf(file), skipped), ...warnings].join(' '));
-    notes.push(...warnings);
+    gaps.push(...warnings);
     for (const table of skipped) {
       // A workbook may have other sheets, such as instructions.
       const reason =
@@ -116,9 +117,10 @@ function openLayouts(files: readonly OpenedFile[]): PlanFiles | undefined {
     tables: [...found.values()].flat(),
     async *read(options) {
       for (const text of notes) yield { kind: 'note', text };
+      for (const text of gaps) yield { kind: 'gap', text };
       for (const [layout, tables] of found) {
         yield* layout.read(tables, options);
-        for (const text of listWarnings(tables)) yield { kind: 'note', text, isDamage: true };
+        for (const text of listWarnings(tables)) yield { kind: 'gap', text };
       }
     },
   };

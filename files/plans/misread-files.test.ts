@@ -87,10 +87,12 @@ test.each([
   await expect(readJson(content)).rejects.toThrow(message);
 });
 
-test('JSON beside a table in an archive is reported, and does not fail the import', async () => {
-  const items = await readJson(pack({ 'a.csv': toTable(), 'b.json': ndjson }));
-  expect(items).toMatchObject([
-    { kind: 'plan' },
-    { kind: 'note', text: expect.stringContaining('b.json was skipped') },
-  ]);
+test.each([
+  ['a plan table', { 'a.csv': toTable() }],
+  ['a table with one row per plan', { 'a.csv': 'plan,planYear,planType,deductible\nP,2027,PPO,0\n' }],
+  ['a skipped table and a plan table', { 'phones.csv': 'Name,Phone\nAl,555\n', 'a.csv': toTable() }],
+])('JSON in an archive with %s is missing from the import, which therefore fails', async (_, tables) => {
+  const items = await readJson(pack({ ...tables, 'b.json': ndjson }));
+  expect(items.filter(({ kind }) => kind === 'plan')).toHaveLength(1);
+  expect(items).toContainEqual({ kind: 'gap', text: expect.stringContaining('b.json was skipped') });
 });

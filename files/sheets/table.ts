@@ -149,7 +149,7 @@ async function openArchive(
     );
   for (const { path } of entries.filter((entry) => findEntryKind(entry) === 'json'))
     tables[0]?.warnings?.add(
-      `${archive}/${path} was skipped, because JSON is not read together with tables. If it has plans, import it by itself.`,
+      `${archive}/${path} was skipped, because JSON is not read together with tables. Take it out of the archive, and if it has plans, import it by itself.`,
     );
   return tables;
 }

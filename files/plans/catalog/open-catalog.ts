@@ -70,7 +70,7 @@ export async function openCatalog(
         for (const text of await warnOfLongIds(corrected, { findOrg: async () => org }))
           yield { kind: 'note', text, isWarning: true };
       yield* stateRows(sheets, org);
-      for (const text of listWarnings(tables)) yield { kind: 'note', text, isDamage: true };
+      for (const text of listWarnings(tables)) yield { kind: 'gap', text };
     },
   };
 }
