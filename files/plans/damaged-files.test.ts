@@ -54,13 +54,26 @@ test.each([
   ['46113,', { counties: ['46102'] }, 'county 46113 is now 46102'],
   ['46113 46102,', { counties: ['46102'] }, 'county 46113 is now 46102'],
   ['46103,46113: 57770', { zipCodes: { 46102: ['57770'] } }, 'county 46113 is now 46102'],
-  ['46130,', { counties: ['46130'] }, 'no county has the code 46130'],
 ])('a rate table names the county in %s', async (places, premium, remark) => {
   expect(await convertFiles(withCounties(places))).toMatchObject({
     plans: [{ premiums: [premium] }],
     said: [expect.stringContaining(`rates.csv row 2: ${remark}`)],
   });
 });
+
+test.each(['46103 46130,', '46103,46130: 57770'])(
+  'the unknown county in %s holds up its rates until it is confirmed, and then no longer',
+  async (places) => {
+    const store = new MemoryStore();
+    await store.import(withCounties('46103,'));
+    const doubts = [];
+    const onDecision = ({ cells }) => doubts.push(...cells);
+    expect((await store.import(withCounties(places), { onDecision })).kinds).toEqual(['kept']);
+    expect((await store.import(withCounties(places), { isConfirmed: true })).kinds).toEqual(['changed']);
+    expect((await store.import(withCounties(places), { onDecision })).kinds).toEqual(['unchanged']);
+    expect(doubts).toMatchObject([{ row: 2, value: '46130', isImplausible: true }]);
+  },
+);
 
 test('rates that are stored with a former code get the current one from the same table', async () => {
   const store = new MemoryStore();

@@ -1,8 +1,8 @@
 import { count } from '../../../src/lib/count.ts';
+import { counties, toCounties } from '../../../src/plan/places/counties.ts';
 import { listCounties } from '../../../src/plan/rates/stated-rates.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { getOrAdd } from '../cms/values.ts';
-import { explainUnknownCounty } from '../unknown-counties.ts';
 
 /** How many plan IDs are remembered, which bounds memory. The federal files have about a fifth as many plans. */
 const maxRemembered = 100_000;
@@ -50,4 +50,12 @@ export class JsonDoubts {
     if (this.#warnings.length < maxWarnings) this.#warnings.push(`${this.#unit} ${number}: ${problem}.`);
     else this.#omitted++;
   }
+}
+
+/** Says why no quote will find the rates of a FIPS code; undefined if a current county has that code. */
+function explainUnknownCounty(code: string): string | undefined {
+  if (counties.has(code)) return undefined;
+  const current = toCounties(code).map(({ county }) => county);
+  const remedy = current.length === 0 ? 'Correct the code' : `Use ${current.join(' or ')}`;
+  return `no county has the code ${code}, so its rates are not quoted. ${remedy}`;
 }

@@ -5,7 +5,6 @@ import { readCounty } from '../../sheets/cells.ts';
 import { nameTable, Row, type TableRow } from '../../sheets/row.ts';
 import { toCurrentCodes } from '../cms/values.ts';
 import type { Finding } from '../layout.ts';
-import { explainUnknownCounty } from '../unknown-counties.ts';
 
 function readWrittenCounties(text: string): string[] | undefined {
   // A spreadsheet may write a single county as `29,027` or `29027,00`.
@@ -48,7 +47,7 @@ export function readPlaces(tableRow: TableRow): Places {
 }
 
 /**
- * Reports a row's outdated and unknown county codes.
+ * Reports a row's outdated county codes.
  *
  * @param seen the codes of earlier rows, so that each is reported once. This row's codes are added to it
  */
@@ -60,11 +59,8 @@ export function* checkCounties(tableRow: TableRow, seen: Set<string>): Generator
     if (seen.has(code)) continue;
     seen.add(code);
     const current = toCurrentCodes(code);
-    const remark = current.includes(code)
-      ? explainUnknownCounty(code)
-      : `county ${code} is now ${current.join(' and ')}`;
-    if (remark === undefined) continue;
-    const text = `${nameTable(place)} row ${place.row}: ${remark}.`;
-    yield { kind: 'note', text, ...(current.includes(code) && { isWarning: true }) };
+    if (current.includes(code)) continue;
+    const text = `${nameTable(place)} row ${place.row}: county ${code} is now ${current.join(' and ')}.`;
+    yield { kind: 'note', text };
   }
 }

@@ -3,7 +3,7 @@
  * a plan has the same premiums.
  */
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import { stateOfCounty } from '../../../src/plan/places/counties.ts';
+import { counties as knownCounties, stateOfCounty } from '../../../src/plan/places/counties.ts';
 import type { RateList } from '../../../src/plan/rates/age-rates.ts';
 import { collect, present } from '../../../src/plan/rates/make.ts';
 import type { RatedPlan } from '../../../src/plan/rates/match-rates.ts';
@@ -13,6 +13,7 @@ import { areSameRates, listCounties, type StatedRates } from '../../../src/plan/
 import { familyTiers } from '../../../src/plan/rating/household.ts';
 import { ageBands, type Rate } from '../../../src/plan/rating/premium.ts';
 import { readAmount, readDay, readRatingArea, readText, readWhole, readYear } from '../../sheets/cells.ts';
+import { toDoubt } from '../../sheets/doubts.ts';
 import { findHeader, findNotation, type Header, readRows, squash } from '../../sheets/header.ts';
 import type { Notation } from '../../sheets/notation.ts';
 import { nameTable, type Place, Row, type TableRow, textOf, type UnreadableCell } from '../../sheets/row.ts';
@@ -171,8 +172,10 @@ function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, .
         return false;
       });
       const undoubted = inState.filter((rates) => {
-        const open = rules.isConfirmed ? [] : rates.doubts.filter((doubt) => !isStored(doubt, rates, plan));
-        refused.push(...open.map(({ cell }) => ({ ...cell, plan: id })));
+        if (rules.isConfirmed) return true;
+        const doubts = rates.doubts.filter((doubt) => !isStored(doubt, rates, plan));
+        const open = [...doubts.map(({ cell }) => cell), ...doubtCounties(plan, rates)];
+        refused.push(...open.map((cell) => ({ ...cell, plan: id })));
         return open.length === 0;
       });
       const { premiums, missing, faults } = mergeRates(plan, undoubted, rules);
@@ -206,11 +209,22 @@ function splitByPlace(rows: [TableRow, ...TableRow[]]): [TableRow, ...TableRow[]
 }
 
 /** Returns the counties that rates would add outside the plan's state. */
-function findForeignCounties({ state, premiums = [] }: RatedPlan, rates: StatedRates): string[] {
-  if (state === undefined) return [];
-  const foreign = listCounties(rates).filter((county) => stateOfCounty(county) !== state);
-  return foreign.filter((county) => !premiums.some((premium) => listCounties(premium).includes(county)));
+function findForeignCounties(plan: RatedPlan, rates: StatedRates): string[] {
+  if (plan.state === undefined) return [];
+  return listCounties(rates).filter((county) => stateOfCounty(county) !== plan.state && isNew(county, plan));
 }
+
+/** With a mistyped code, the county that was meant would have no rates, or keep its old ones. */
+function doubtCounties(plan: RatedPlan, rates: StatedRates & { readonly place: Place }): UnreadableCell[] {
+  const unknown = listCounties(rates).filter((county) => !knownCounties.has(county) && isNew(county, plan));
+  return unknown.map((value) => {
+    const column = rates.counties?.includes(value) ? 'counties' : 'zipCodes';
+    return toDoubt({ ...rates.place, column, value, problem: 'is not the code of any county' });
+  });
+}
+
+const isNew = (county: string, { premiums = [] }: RatedPlan): boolean =>
+  !premiums.some((premium) => listCounties(premium).includes(county));
 
 type Period = Pick<StatedRates, 'ratingArea' | 'validFrom' | 'validTo' | 'dateColumns'>;
 
