@@ -77,8 +77,8 @@ export async function readImportedPlan(
 }
 
 /**
- * Reconstructs a plan as the importer's own tables and JSON files alone would have left it. Every other write is an
- * edit, whoever made it. Returns undefined while the history is not available.
+ * Reconstructs a plan as the importer's own tables and JSON files without revisions would have left it. Every other
+ * write is an edit, whoever made it. Returns undefined while the history is not available.
  */
 export async function readOwnImports(
   newest: NewestPlan,
@@ -101,6 +101,7 @@ export async function readOwnImports(
       const undone = listed[findUndone(listed, each)];
       return undone !== undefined && isImport(undone);
     }
+    if (each.marks?.includes('edited')) return false;
     // A history of store format 3 or earlier has no such mark. There, the command's imports have such a name.
     return isOwn(each) && (each.marks?.includes('imported') === true || toName(each).startsWith('Imported '));
   };

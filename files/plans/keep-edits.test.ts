@@ -31,6 +31,18 @@ test.each(['bob', 'me'])('an edit by %s stays through later imports, which apply
   expect(await listNotes(store, { price: 64, deductible: 700 })).toEqual(stays(actor, 64));
 });
 
+test("an edit in an export stays through the same account's next sheet, until --overwrite", async () => {
+  const store = await openStore();
+  const { revision } = await store.open().readCurrent('a:A:2027');
+  await store.import({
+    'export.csv': `plan,planYear,revision,benefit specialist\nA,2027,r${revision},$70\n`,
+  });
+  expect(await listNotes(store, { deductible: 800 })).toEqual(stays('me'));
+  expect(read(store)).toEqual({ price: 70, deductible: 800 });
+  await store.import(toSheet(), { overwrites: true });
+  expect(await listNotes(store, { price: 64 })).toEqual([]);
+});
+
 test('only the author of the contradicted value is named', async () => {
   const store = await openStore();
   store.edit('A', setPrice(70), { actor: 'bob' });

@@ -34,8 +34,10 @@ export const isCmsImport = ({ statedByClient }: RevisionSummary): boolean =>
 export type Mark =
   /** The plan has no manual edits, so a later import needs no earlier revision. */
   | 'clean'
-  /** The write comes from a table or from JSON, whatever its change set is named. */
+  /** The write comes from a table or from JSON without revisions, whatever its change set is named. */
   | 'imported'
+  /** The write comes from a file with revisions, such as an edited export. To files without them, it is an edit. */
+  | 'edited'
   /** A sync's file has taken over an edit, while the plan keeps other edits, of which the file says nothing. */
   | 'adopted'
   /**

@@ -91,13 +91,13 @@ function explainCells(cells: readonly UnreadableCell[]): Note {
 
 /** @param isClean whether the written plan has no edits */
 export function toMarks(
-  { isPublished }: StatedPlan,
+  { isPublished, revision }: StatedPlan,
   isClean: boolean,
   isAdopting = false,
 ): Pick<Decision, 'marks'> {
   const marks: Mark[] = [];
   if (isClean) marks.push('clean');
-  if (!isPublished) marks.push('imported');
+  if (!isPublished) marks.push(revision === undefined ? 'imported' : 'edited');
   if (isAdopting) marks.push('adopted');
   return marks.length > 0 ? { marks } : {};
 }

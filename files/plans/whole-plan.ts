@@ -41,12 +41,13 @@ export async function settlePlan(
     ...variant,
     stated: stated.find(({ objectId }) => objectId === variant.objectId),
   }));
+  const isExport = stated.some(({ revision }) => revision !== undefined);
   const settled = new Map(decisions.map((decision) => [decision.objectId, decision]));
   for (const { objectId, revision, before, after } of await followVariants(variants, followers.revisions)) {
     if (before === undefined || after === undefined || (before === after && !settled.has(objectId))) continue;
     const follower = { objectId, label: toLabel(objectId, before), cells: [], notes: [] };
     const decision: Decision = {
-      marks: ['imported'],
+      marks: [isExport ? 'edited' : 'imported'],
       ...follower,
       ...settled.get(objectId),
       kind: 'changed',

@@ -55,12 +55,18 @@ test('accepted columns are saved, and apply to the next version of the sheet', a
   });
 });
 
-test('an edited export changes one value', async () => {
+test('an edited export changes one value, which the sheet replaces only with --overwrite', async () => {
   const before = await read();
   await run('export', '--row-per-plan', '--out', 'rows.csv');
   await file('rows.csv').write((await file('rows.csv').text()).replace('HMO', 'EPO'));
   expect(await run('import', 'rows.csv', '--replace')).toMatchObject({ code: 0 });
+  expect(await importSheet('--replace', ...year)).toMatchObject({
+    code: 1,
+    errors: expect.stringContaining('stays EPO: it was edited by'),
+  });
   expect(await read()).toEqual({ ...before, planType: 'EPO' });
+  expect(await importSheet('--replace', '--overwrite', ...year)).toMatchObject({ code: 0 });
+  expect(await read()).toEqual(before);
 });
 
 test('a question about the next version of a sheet stops the import, and warnings leave the exit status alone', async () => {

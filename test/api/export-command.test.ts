@@ -46,7 +46,7 @@ test('a table replaces only plans that the same account has changed', async () =
   expect((await dev(['import', file, '--replace'])).errors).toContain('1 replaced  1 unchanged');
 });
 
-test('exported JSON keeps later changes with --revisions, and the last of your own files wins without', async () => {
+test('exported JSON keeps later changes with --revisions, and its edits stay until --overwrite', async () => {
   const [safe, plain] = [join(folder, 'safe.ndjson'), join(folder, 'plain.ndjson')];
   await dev(['export', '--out', safe, '--revisions']);
   await dev(['export', '--out', plain]);
@@ -55,7 +55,8 @@ test('exported JSON keeps later changes with --revisions, and the last of your o
   await Bun.write(edited, (await Bun.file(safe).text()).replaceAll('"PPO"', '"EPO"'));
   expect((await dev(['import', edited, '--replace'])).errors).not.toContain('Warning');
   expect((await dev(['import', safe, '--replace'])).errors).toContain('2 failed');
-  expect(await dev(['import', plain, '--replace'])).toMatchObject({
+  expect((await dev(['import', plain, '--replace'])).errors).toContain('2 failed');
+  expect(await dev(['import', plain, '--replace', '--overwrite'])).toMatchObject({
     code: 0,
     errors: expect.stringContaining('2 replaced'),
   });

@@ -113,6 +113,13 @@ describe('variants', () => {
     expect(added).toMatchObject({ objectId: `a:${toId('03')}:2026:massage`, copay: 30 });
   });
 
+  test("an export's edit also stays in the variants that it has reached", async () => {
+    const store = openStore();
+    await apply(store, toTable({ '01': 90 }, true));
+    expect(await apply(store, toTable({ '03': 85 }))).toMatchObject({ writes: [] });
+    expect(readCopays(store).slice(0, 4)).toEqual([90, 90, 0, 90]);
+  });
+
   test('a workbook with one edited row can be imported again, edited again, and changed back', async () => {
     const store = openStore();
     const edit = (copay) => apply(store, toTable({ '00': 80, '01': copay, '03': 80 }, true));
