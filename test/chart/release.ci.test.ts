@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createServer } from 'node:tls';
 import { developmentClient } from '../../local/issuer/account.ts';
+import { runCommand } from '../../local/run-command.ts';
 import { clientSecret } from '../../local/secrets.ts';
 import { copyTree } from '../evolution/tree.ts';
 import { startCms } from '../published/cms-site.ts';
@@ -12,9 +13,10 @@ import { atEnd, makeFolder } from '../support/at-end.ts';
 import { readBlock, readSection } from '../support/manual.ts';
 import { newPlan } from '../support/own-planbase.ts';
 import { patience } from '../support/patience.ts';
-import { call, elasticsearch, instance, until } from '../support/planbase.ts';
+import { call, elasticsearch, instance, token, until } from '../support/planbase.ts';
 import { freePort } from '../support/redis.ts';
 import { openStack } from '../support/stack.ts';
+import { fillWithTwoOrganizations } from '../upgrade/two-organizations.ts';
 import { isInClone, lastOfFormat3, unpackService } from '../upgrade/unpack-service.ts';
 import { deleteStore } from '../upgrade/way-back.ts';
 import { startControlPlane } from './control-plane.ts';
@@ -199,6 +201,11 @@ test.skipIf(!isInClone(lastOfFormat3))(
     await deleteStore(stack, redisUrl);
     await helm(['upgrade', ...release], withImage('released'));
     expect(await send('POST', '/v1/plans', { body: kept })).toBe(201);
+    const organizations = await fillWithTwoOrganizations({
+      run: (command) => runCommand(command, {}),
+      findUrl: () => node.resolve('http://planbase-api'),
+      findToken: (org) => token({ org }),
+    });
 
     expect(await runDoctor('planbase:first')).toContain('The store has format 3.');
     await scaleToZero('released');
@@ -206,12 +213,15 @@ test.skipIf(!isInClone(lastOfFormat3))(
     const [, revision] = /^REVISION: (\d+)/m.exec(output);
     expect(await send('POST', '/v1/plans', { body: lost })).toBe(201);
     expect([await readFormat(), await readBoth()]).toEqual(['4', [200, 200]]);
+    await organizations.expectUnchanged('current');
+    await organizations.expectNextSheetApplies();
 
     await scaleToZero('released');
     await deleteStore(stack, redisUrl);
     await runCronJob('backup', ['restore', `/backup/before-revision-${revision}`]);
     await helm(['upgrade', ...release], withImage('released'));
     expect([await readFormat(), await readBoth()]).toEqual(['3', [200, 404]]);
+    await organizations.expectUnchanged('released');
     await helm(['test', 'planbase']);
   },
 );

@@ -7,9 +7,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readBlock } from '../support/manual.ts';
 import { until } from '../support/until.ts';
+import { fillWithTwoOrganizations } from '../upgrade/two-organizations.ts';
 import { imageSources, isInClone, lastOfFormat3, unpack } from '../upgrade/unpack-service.ts';
 import { type Engine, startEngine } from './engine.ts';
-import { prepareInstallation, standIns, tar } from './installation.ts';
+import { api, prepareInstallation, standIns, tar } from './installation.ts';
 
 let engine: Engine;
 afterAll(() => engine?.stop());
@@ -46,6 +47,11 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
   await checkOut('old');
   await site.shell('docker compose up -d --build --wait');
   await site.untilReplicated();
+  const organizations = await fillWithTwoOrganizations({
+    run: engine.runOutside,
+    findUrl: async () => api,
+    findToken: site.findToken,
+  });
   // This replica falls behind, and stays so until its container is replaced.
   await site.ask('redis3', 'config set masterauth wrong');
   await site.ask('redis3', 'client kill type master');
@@ -61,6 +67,8 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
   await site.untilReplicated();
   const later = await createPlan();
   await expectStore('4', [kept, later]);
+  await organizations.expectUnchanged('current');
+  await organizations.expectNextSheetApplies();
   await site.failOver();
   expect(await site.listLost()).toEqual([]);
 
@@ -70,6 +78,7 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
   const primary = await site.findPrimary();
   await site.shell(read('Go back to 1.7.2', 'Only if that succeeds').replace('-T redis ', `-T ${primary} `));
   await expectStore('3', [kept]);
+  await organizations.expectUnchanged('released');
   // The history would otherwise have the later plan, which `recover` would report as lost.
   expect(await site.shell('docker compose run --rm cli recover')).toContain('No plans are lost.');
   await site.failOver();

@@ -9,7 +9,7 @@ export const servers = ['redis', 'redis2', 'redis3'];
 export const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'];
 export const standIns = '../test/containers/override.yml:../test/containers/one-node.yml';
 export const tar = process.env['CONTAINERS_ROOT'] ?? '';
-const api = 'http://127.0.0.1:8080';
+export const api = 'http://127.0.0.1:8080';
 
 export type Installation = ReturnType<typeof openInstallation>;
 
@@ -44,15 +44,16 @@ function openInstallation(engine: Engine) {
     return { status: Number(output.slice(-3)), body: output.slice(0, -3) };
   }
 
-  /** Each request gets a new token, because a new container of the identity provider has a new key. */
-  async function call(path: string, ...options: string[]) {
-    const form =
-      'grant_type=client_credentials&scope=plans:read+plans:write&org=example.com&subject=developer';
+  /** Each request needs a new token, because a new container of the identity provider has a new key. */
+  async function findToken(org: string): Promise<string> {
+    const form = `grant_type=client_credentials&scope=plans:read+plans:write&org=${org}&subject=developer`;
     const client = `planbase-dev:${read('secrets/issuer_client_secret')}`;
     const request = ['--header', 'host: issuer:9000', '--user', client, '--data', form];
     const { body } = await send('http://127.0.0.1:9000/token', ...request);
-    return send(api + path, '--oauth2-bearer', JSON.parse(body).access_token, ...options);
+    return JSON.parse(body).access_token;
   }
+  const call = async (path: string, ...options: string[]) =>
+    send(api + path, '--oauth2-bearer', await findToken('example.com'), ...options);
 
   const confirmed: string[] = [];
   let attempts = 0;
@@ -80,6 +81,7 @@ function openInstallation(engine: Engine) {
     shell,
     ask,
     send,
+    findToken,
     call,
     write,
     findPrimary,
