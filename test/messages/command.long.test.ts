@@ -35,10 +35,10 @@ test('lists and shows dead letters', async () => {
   expect(await run('list')).toMatchObject({
     code: 0,
     lines: [
-      `${readId(1)}  1970-01-01T00:00:01.000Z  search  4×  p1  no good 1`,
-      `${readId(2)}  1970-01-01T00:00:01.000Z  history  4×  p2  no good 2`,
+      `${readId(1)}  1970-01-01T00:00:01.000Z  search  4×  p1  -  no good 1`,
+      `${readId(2)}  1970-01-01T00:00:01.000Z  history  4×  p2  -  no good 2`,
     ],
-    errors: expect.stringMatching(/^id +last attempt +queue +attempts +plan +reason\n$/),
+    errors: expect.stringMatching(/^id +last attempt +queue +attempts +plan +organization +reason\n$/),
   });
   const some = await run('list', '--queue', 'history', '--json');
   expect(some.lines.map((line) => JSON.parse(line))).toMatchObject([{ id: readId(2), redriving: false }]);
