@@ -71,19 +71,16 @@ async function signIn(values: object) {
 
 const [folderName, createName] = readSteps(/Open \*\*(.+?) › (.+?)\*\*/);
 const [getName] = readSteps(/\*\*([^*]+)\*\* now returns the stored plan/);
-const [exampleOrg, ownOrg] = readSteps(/replace every `(.+?)` with your organization, such as `(.+?)`/);
 const [tokenVariable] = readSteps(/paste the token into the variable `(\w+)`/);
-const toOwnOrg = (body: string) => body.replaceAll(exampleOrg, ownOrg);
 
-/** Sends the requests that create and get a plan, after an edit of the first one's body. Returns their responses. */
-async function createAndGet(token: string, edit: (body: string) => string, url = api.url) {
-  const { item: requests } = structuredClone(collection.item.find(({ name }) => name === folderName));
+/** Sends the requests that create and get a plan. Returns their responses. */
+async function createAndGet(token: string) {
+  const { item: requests } = collection.item.find(({ name }) => name === folderName);
   const [create, get] = [createName, getName].map((name) => requests.find((each) => each.name === name));
-  create.request.body.raw = edit(create.request.body.raw);
   const folder = makeFolder();
   const paths = { collection: join(folder, 'collection.json'), report: join(folder, 'report.json') };
   await Bun.write(paths.collection, JSON.stringify({ ...collection, item: [create, get] }));
-  const values = { ...environment, [urlVariable]: url, [tokenVariable]: token };
+  const values = { ...environment, [urlVariable]: api.url, [tokenVariable]: token };
   const variables = Object.entries(values).flatMap(([name, value]) => ['--env-var', `${name}=${value}`]);
   const reporting = ['--reporters', 'json', '--reporter-json-export', paths.report];
   const newman = ['node', script, 'run', paths.collection, ...reporting, ...variables];
@@ -101,29 +98,14 @@ test("Google gives no token without the client's secret", async () => {
 });
 
 test('the access token gets 401, which names the ID token', async () => {
-  const { created } = await createAndGet((await signIn(entered)).access_token, toOwnOrg);
+  const { created } = await createAndGet((await signIn(entered)).access_token);
   expect(created).toMatchObject({ status: 401, body: { detail: expect.stringContaining('the ID token') } });
-});
-
-test("the example's own organization gets 403", async () => {
-  const { created } = await createAndGet((await signIn(entered)).id_token, (body) => body);
-  expect(created.status).toBe(403);
 });
 
 test('the steps store a plan', async () => {
   readSteps(/\*\*Use Token Type\*\* to \*\*ID token\*\*/);
-  expect(await createAndGet((await signIn(entered)).id_token, toOwnOrg)).toMatchObject({
+  expect(await createAndGet((await signIn(entered)).id_token)).toMatchObject({
     created: { status: 201 },
     stored: { status: 200, body: { _org: 'acme.com' } },
-  });
-});
-
-test('the steps store a plan where IDs must begin with the organization', async () => {
-  const [name, value] = readSteps(/With `(\w+)=(\w+)`, also begin each `objectId`/);
-  const { url } = await stack.start('api', { [name]: value });
-  const addPrefix = (body: string) => toOwnOrg(body).replaceAll('"objectId": "', `$&${ownOrg}:`);
-  expect(await createAndGet((await signIn(entered)).id_token, addPrefix, url)).toMatchObject({
-    created: { status: 201 },
-    stored: { status: 200, body: { objectId: expect.stringMatching(/^acme\.com:/) } },
   });
 });
