@@ -64,7 +64,7 @@ async function openOrg(plans) {
     bob,
     read,
     run,
-    page: new FilesApi({ url: api, token: bearer }),
+    page: new FilesApi({ url: api }, async () => bearer),
     readDeductibles: async (number) => (await read(number)).map(({ plan }) => plan.planCostShares.deductible),
     addNote: (number, variant) =>
       bob.plans.update(toObjectId(number, variant), (plan) => {

@@ -45,7 +45,7 @@ test("neither the page nor the command reverts a colleague's change while the hi
   const edited = `plan,planYear,deductible,benefit,copay,revision\nP,2026,500,Visit,35,r${revision}`;
   const expected = { planCostShares: { deductible: 750 }, benefits: [{ copay: 35 }] };
   const [stated] = await readStated([new File([edited], 'plans.csv')]);
-  const stored = new SinglePlans(new FilesApi({ url: base, token: me }), 'example.com');
+  const stored = new SinglePlans(new FilesApi({ url: base }, async () => me), 'example.com');
   const { plan } = await decide(stated, stored, { subject: 'me', overwrites: false, removesMissing: false });
   expect(plan).toMatchObject(expected);
 

@@ -271,7 +271,7 @@ test('corrected files give the results of the corrected files alone, and keep ed
 
   const { errors } = await updated.import(correct(450), ['--replace', '--remove-missing']);
   expect(errors).toContain('11111TX0010001-01:2027: withdrawn');
-  const page = new SinglePlans(new FilesApi({ url: api, token: updated.bearer }), updated.name);
+  const page = new SinglePlans(new FilesApi({ url: api }, async () => updated.bearer), updated.name);
   expect(await page.listCmsPlans('TX', 2027)).toHaveLength(3);
   await updated.import(correct(460), ['--replace']);
   await fresh.import(correct(460));

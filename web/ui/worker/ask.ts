@@ -1,7 +1,7 @@
 /** The page's side of the worker that reads and writes files: `tasks.ts`. */
 import { baseUrl, toAssetUrl } from '../../api.ts';
 import { readOrg } from '../../organization.ts';
-import { getToken, readToken } from '../../session.ts';
+import { getToken } from '../../session.ts';
 import type { Request, Response, Tasks } from './tasks.ts';
 import { answerWorker } from './tokens.ts';
 
@@ -13,7 +13,7 @@ export const toRequest = <Name extends keyof Tasks>(
   name: Name,
   input: Parameters<Tasks[Name]>[0],
   org = readOrg(),
-) => ({ name, input, connection: { url: baseUrl, token: readToken() ?? '', org } }) as Request;
+) => ({ name, input, connection: { url: baseUrl, org } }) as Request;
 
 /** Runs a stateless task in its own worker, so that an import can continue meanwhile. */
 export function askWorker<Name extends keyof Tasks>(
