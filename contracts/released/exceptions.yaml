@@ -97,6 +97,10 @@
     - GET /v1/plans/{objectId}/revisions/{revision} response-property-became-optional
     - GET /v1/plans/{objectId}/revisions/{revision}/base response-property-became-optional
     - POST /v1/plans/{objectId}/revisions/{revision}/undo response-property-became-optional
+  declarations:
+    - '^model_member_cost_share\.go: .*[Cc]opay float64'
+    - '^model_plan_merge_patch_plan_cost_shares\.go: Copay '
+    - '/MemberCostShare\.java: .*Nonnull Double copay'
   examples:
     - page: docs/store/import.md
       replace: $\(.planCostShares.copay)
@@ -115,6 +119,10 @@
     - '/PlansApi\.java: .* (create|replace)Plan\(.*Plan plan\)'
     - '^model_transaction_write\.go: .*\bPlan\b'
     - '/TransactionWrite\.java: .*\bPlan\b'
+    - '^model_import_plans_request\.go: Plan(AtRevision)? '
+    - '/ImportPlansRequest\.java: .* getPlan(AtRevision)?\('
+    - '^model_partial_plan_\w+_inner\.go: .*[Oo]bjectId string'
+    - '/PartialPlan\w+Inner\.java: .*Nonnull String objectId'
 
 - step: Leave out `--keep-edits` and `--all-variants`.
   names:
