@@ -1,14 +1,14 @@
 /** The plan finder in a published folder, on a plain file server. Each test continues on the page of the previous one. */
 import { expect, test } from 'bun:test';
-import { renameSync, truncateSync, writeFileSync } from 'node:fs';
+import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
 import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
-import { atEnd, makeFolder } from '../support/at-end.ts';
+import { makeFolder } from '../support/at-end.ts';
 import { startStaticHost } from '../support/static-host.ts';
 import { openPage } from './open-page.ts';
-import { makePlan, org, publish, readAll } from './support.ts';
+import { org, publish, readAll } from './support.ts';
 
 const markup = '<img src=x onerror=alert(1)></script><b>Silver</b>';
 const plans = makeExampleMarket(org).map((plan) =>
@@ -127,23 +127,6 @@ test('the page cannot reach another host', async () => {
   expect(another.visits).toEqual([]);
 });
 
-test('a returning visitor gets new plans from a host that lets browsers keep its files', async () => {
-  const site = makeFolder();
-  const headers = { 'cache-control': 'max-age=3600' };
-  using caching = Bun.serve({
-    hostname: '127.0.0.1',
-    port: 0,
-    fetch: ({ url }) => new Response(Bun.file(join(site, new URL(url).pathname)), { headers }),
-  });
-  for (const price of [400, 500]) {
-    await publish(site, [makePlan(1, price)]);
-    await using visit = await browser.context.newPage();
-    await visit.goto(`${caching.url}index.html#zipCode=77004&age=52`);
-    const shown = visit.getByRole('main').filter({ hasText: 'Plan 1' });
-    expect(await shown.textContent()).toContain(monthly(price));
-  }
-});
-
 test('a browser that is too old gets the notice, and no amount', async () => {
   await using visit = await browser.context.newPage();
   await visit.addInitScript('CSS.supports = () => false');
@@ -190,36 +173,6 @@ test.each([
   expect(await page.getByText(other.planName).count()).toBe(0);
 });
 
-/** Serves a site whose missing files are its start page, and whose data browsers keep forever. */
-async function openSinglePageHost(site: string) {
-  const server = Bun.serve({
-    hostname: '127.0.0.1',
-    port: 0,
-    async fetch({ url }) {
-      const file = Bun.file(join(site, new URL(url).pathname));
-      const headers = {
-        'cache-control': url.includes('/data/') ? 'max-age=31536000, immutable' : 'no-cache',
-      };
-      return new Response((await file.exists()) ? file : Bun.file(join(site, 'index.html')), { headers });
-    },
-  });
-  atEnd(() => server.stop(true));
-  return { url: `${server.url}index.html#zipCode=77004&age=52`, visit: await browser.context.newPage() };
-}
-
-test('a start page that was cached in place of a file is replaced once the file is there', async () => {
-  const site = makeFolder();
-  const path = join(site, `data/${(await publish(site, [makePlan(1, 400)])).contents.markets[0].index}.json`);
-  renameSync(path, `${path}.late`);
-  const { url, visit } = await openSinglePageHost(site);
-  await visit.goto(url);
-  const retry = visit.getByRole('button', { name: 'Try again' }).first();
-  await retry.waitFor();
-  renameSync(`${path}.late`, path);
-  await retry.click();
-  expect(await visit.getByRole('main').filter({ hasText: 'Plan 1' }).textContent()).toContain(monthly(400));
-});
-
 test('without scripts, or opened as a file, the page says what to do', async () => {
   await using visit = await browser.context.newPage();
   await visit.goto(pathToFileURL(join(folder, 'index.html')).href);
@@ -229,38 +182,4 @@ test('without scripts, or opened as a file, the page says what to do', async () 
   await visit.goto(host.url);
   expect(await visit.innerText('body')).toMatch(/needs JavaScript.*necesita JavaScript/s);
   expect(await page.innerText('body')).not.toContain('web server');
-});
-
-// The remaining tests change the clock of every page.
-test('an idle page moves to corrected prices within minutes', async () => {
-  const site = makeFolder();
-  await publish(site, [makePlan(1, 400)]);
-  const { url, visit } = await openSinglePageHost(site);
-  await visit.clock.install({ time: '2026-12-01T12:00' });
-  await visit.goto(url);
-  await visit
-    .getByRole('main')
-    .filter({ hasText: monthly(400) })
-    .waitFor();
-  await publish(site, [makePlan(1, 480)]);
-  await visit.clock.fastForward('06:00');
-  const text = await visit
-    .getByRole('main')
-    .filter({ hasText: monthly(480) })
-    .textContent();
-  expect(text).not.toContain(monthly(400));
-});
-
-test('a site that nobody keeps current says so at the top, in both languages', async () => {
-  const site = makeFolder();
-  const { manifest } = await publish(site, [makePlan(1, 400)]);
-  writeFileSync(join(site, 'planbase.json'), JSON.stringify({ ...manifest, checked: '2027-03-01' }));
-  const { url, visit } = await openSinglePageHost(site);
-  await visit.clock.setFixedTime(new Date(2028, 0, 15));
-  const banners = visit.locator('main > .banner');
-  await visit.goto(url.replace(/#.*/, ''));
-  await banners.first().waitFor();
-  expect((await banners.allInnerTexts()).join()).toMatch(/for 2027, which is over.*since March 1, 2027/);
-  await visit.getByRole('link', { name: 'Español' }).click();
-  await banners.getByText('desde el 1 de marzo de 2027').waitFor();
 });

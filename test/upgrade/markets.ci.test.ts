@@ -1,8 +1,8 @@
 import { test } from 'bun:test';
 import { expectRestoredMarket, expectStoredMarket } from './markets.ts';
-import { listWith } from './releases.ts';
+import { listWith, unreleased } from './releases.ts';
 
-for (const release of listWith('backup').slice(0, -1)) {
+for (const release of [...listWith('backup'), ...unreleased]) {
   test.concurrent(`the markets in the store of ${release.name} are in quotes without a new import`, () =>
     expectStoredMarket(release));
 
