@@ -21,6 +21,7 @@ export async function startTestBrowser(home: string) {
   if (contexts.size === 0) errors = [];
   contexts.add(context);
   context.on('close', () => contexts.delete(context));
+  context.on('page', insistOnClosing);
   context.on('weberror', (thrown) => {
     const text = `uncaught: ${thrown.error().stack || thrown.error().message}`;
     note(text);
@@ -39,6 +40,21 @@ export async function startTestBrowser(home: string) {
       note(`request: ${response.request().method()} ${response.url()} ${response.status()}`);
   });
   return browser;
+}
+
+/** Chromium can drop the request to close a page that is navigating. Playwright would then wait forever. */
+function insistOnClosing(page: Page): void {
+  const close = page.close.bind(page);
+  async function askAgain(): Promise<void> {
+    const session = await page.context().newCDPSession(page);
+    const { targetInfo } = await session.send('Target.getTargetInfo');
+    await session.send('Target.closeTarget', { targetId: targetInfo.targetId });
+  }
+  page.close = async (options) => {
+    // Asking fails if the page has closed meanwhile.
+    const timer = setInterval(() => askAgain().catch(() => {}), 2_000);
+    await close(options).finally(() => clearInterval(timer));
+  };
 }
 
 async function keepScreenshot(page: Page, testName: string): Promise<string> {
