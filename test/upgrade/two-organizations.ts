@@ -53,7 +53,7 @@ export async function fillWithTwoOrganizations({ run, findUrl, findToken }: Acce
   }
 
   const before = await read('released');
-  expect([before.credit, ...before.plans.map(({ length }) => length)]).toEqual([253, 8, 2]);
+  expect([before.credit, ...before.plans.map(({ length }) => length)]).toEqual([253, 8, 3]);
 
   return {
     /** Checks that each organization has its plans with their revisions, finds them, and gets the same quote. */
