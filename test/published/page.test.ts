@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
 import { listDeclarations, makeExampleMarket } from '../../quotes/cli/examples/market.ts';
-import { makeFolder } from '../support/at-end.ts';
+import { atEnd, makeFolder } from '../support/at-end.ts';
 import { startStaticHost } from '../support/static-host.ts';
 import { openPage } from './open-page.ts';
 import { org, publish, readAll } from './support.ts';
