@@ -59,6 +59,22 @@ test('the deductible, the maximum, and a copay have filters, which survive Back'
   await chip('Deductible up to $2,000').waitFor();
 });
 
+test('an amount that is being typed stays when the list arrives', async () => {
+  await open('list=all');
+  await expectListed('Alder', 'Birch', 'Cedar');
+  const typed = Promise.withResolvers();
+  await page.route('**/v1/**', (route) => typed.promise.then(() => route.continue()));
+  await chip('Copay').click();
+  await page.getByLabel('Service', { exact: true }).selectOption('Primary care visit');
+  await page.getByLabel('Copay up to').fill('10');
+  typed.resolve();
+  await untilCurrent(page);
+  await page.unrouteAll({ behavior: 'wait' });
+  expect(await page.getByLabel('Copay up to').inputValue()).toBe('10');
+  await page.keyboard.press('Enter');
+  await expectListed('Alder');
+});
+
 test("a company's plans are offered only in a layout that holds them, and import as unchanged", async () => {
   await open('list=all');
   const workbook = await download('Download: One row per plan');
