@@ -5,9 +5,9 @@ import { describeEarlier, isEarlierFormat } from '../format.ts';
 import { Failure } from '../lib/failure.ts';
 import { createLogger } from '../lib/log.ts';
 import { Names } from '../names.ts';
-import { hasSentinels, NotReplicatedError, untilReplicated } from '../store/barrier.ts';
+import { BarrierError, hasSentinels, NotReplicatedError, untilReplicated } from '../store/barrier.ts';
 import { closeStore, openStore, type RedisAddress, type Store, untilReady } from '../store/connection.ts';
-import { asFailure, lackedReplica } from '../store/errors.ts';
+import { asFailure, isConnectionFault, lackedReplica, RefusedError } from '../store/errors.ts';
 import { RefusedDatabaseError } from '../store/refused-database.ts';
 import { pausePage } from '../store/sentinels/explain.ts';
 import { Guard } from '../store/sentinels/guard.ts';
@@ -16,6 +16,7 @@ import { readFormat } from '../store/upgrade.ts';
 const connectMs = 10_000;
 /** How long to wait for a replica. A new group needs about five seconds. */
 const firstCopyMs = 30_000;
+const retryMs = 100;
 /**
  * The timeout of a command's requests to Elasticsearch, where a page of a scan may take long. It must stay far below
  * `index.gc_deletes`, the time for which the index remembers deletes.
@@ -69,13 +70,19 @@ async function untilFollowed({ redis }: Store, guard: Guard): Promise<void> {
       await untilReady(redis, connectMs);
       return await untilReplicated(redis);
     } catch (error) {
-      if (performance.now() < endsMs && error instanceof NotReplicatedError) continue;
-      throw guard.pause
-        ? new Failure('unavailable', `${guard.pause.text} See ${pausePage}.`)
-        : asFailure(error);
+      if (performance.now() >= endsMs || !mayPass(error))
+        throw guard.pause
+          ? new Failure('unavailable', `${guard.pause.text} See ${pausePage}.`)
+          : asFailure(error);
+      await Bun.sleep(retryMs);
     }
   }
 }
+
+/** A barrier that gives up also closes its connection, which the next attempt may still find. */
+const mayPass = (error: unknown) =>
+  error instanceof NotReplicatedError ||
+  (error instanceof BarrierError && isConnectionFault(error.cause) && !(error.cause instanceof RefusedError));
 
 async function refuseEarlierFormat(store: Store): Promise<void> {
   const format = await readFormat(store);

@@ -41,6 +41,9 @@ groupTest('`restore` needs no extra step on a new group, and doctor calls that g
   group = await startRedisGroup({ isNew: true });
   expect(await check()).toEqual([{ part: 'redis', note: expect.stringContaining('The servers are new') }]);
   const begin = (store) => call(store, 'restore', 'begin', 'time', 'id', 1, 0);
+  // No copy is given while one server is silent. That lasts longer than a single wait for the replicas.
+  group.servers[2].signal('SIGSTOP');
+  setTimeout(() => group.servers[2].signal('SIGCONT'), 4_000);
   expect(await withStore({ ...group.address, namePrefix: 'restored' }, begin, { guards: true })).toBe(
     'ready',
   );
@@ -132,10 +135,11 @@ groupTest('with a fourth server, a write waits for all but one', async () => {
   await fourth.start();
   await until('it follows', 60_000, () => fourth.has(/master_link_status:up/));
   await until('doctor says so', 60_000, async () => /all but one/.test((await check())[0].problem));
+  // They ask the primary for its replicas only every ten seconds.
+  await until('the Sentinels know it', 60_000, async () => (await group.readReports(fourth)).every(Boolean));
   await fourth.stop();
   await group.untilWritable();
   await replicas[0].stop();
-  await until('the Sentinels know it', 60_000, async () => (await group.readReports(fourth)).every(Boolean));
   // The primary now lists only one replica.
   const store = await open(group.address);
   await expect(commit(store, request('two-of-four', { operation: 'create' }), 1_000)).rejects.toMatchObject({
