@@ -46,6 +46,10 @@ export type Mark =
    */
   | 'undeclared-market';
 
+/** Returns the mark of a write from a company's own file. */
+export const markFile = ({ hasRevisions }: { readonly hasRevisions: boolean }): Mark =>
+  hasRevisions ? 'edited' : 'imported';
+
 export const isCleanCmsImport = (revision: RevisionSummary): boolean =>
   isCmsImport(revision) && revision.marks?.includes('clean') === true;
 

@@ -9,7 +9,7 @@ import type { UnreadableCell } from '../sheets/row.ts';
 import type { Base } from './base.ts';
 import { type Decision, type Note, type Rules, toKept, toUnchanged } from './decision.ts';
 import { keepEdits } from './keep-edits.ts';
-import type { Mark, NewestPlan, Revisions } from './revisions.ts';
+import { type Mark, markFile, type NewestPlan, type Revisions } from './revisions.ts';
 import { areSamePlans } from './same-plans.ts';
 import { mergeStated, type StatedPlan, type StatedRules } from './stated-plan.ts';
 
@@ -97,7 +97,7 @@ export function toMarks(
 ): Pick<Decision, 'marks'> {
   const marks: Mark[] = [];
   if (isClean) marks.push('clean');
-  if (!isPublished) marks.push(revision === undefined ? 'imported' : 'edited');
+  if (!isPublished) marks.push(markFile({ hasRevisions: revision !== undefined }));
   if (isAdopting) marks.push('adopted');
   return marks.length > 0 ? { marks } : {};
 }

@@ -9,6 +9,7 @@ import { mergeIgnoringWording, shareChange } from '../checks/share-change.ts';
 import { listSiblingIds, listUsualVariants } from '../checks/variants.ts';
 import { type Decision, isWritten, type StoredPlans, toLabel } from './decision.ts';
 import { followVariants, type VariantChange } from './review/follow.ts';
+import { markFile } from './revisions.ts';
 import type { StatedPlan } from './stated-plan.ts';
 
 export interface CurrentPlans extends StoredPlans {
@@ -41,13 +42,13 @@ export async function settlePlan(
     ...variant,
     stated: stated.find(({ objectId }) => objectId === variant.objectId),
   }));
-  const isExport = stated.some(({ revision }) => revision !== undefined);
+  const hasRevisions = stated.some(({ revision }) => revision !== undefined);
   const settled = new Map(decisions.map((decision) => [decision.objectId, decision]));
   for (const { objectId, revision, before, after } of await followVariants(variants, followers.revisions)) {
     if (before === undefined || after === undefined || (before === after && !settled.has(objectId))) continue;
     const follower = { objectId, label: toLabel(objectId, before), cells: [], notes: [] };
     const decision: Decision = {
-      marks: [isExport ? 'edited' : 'imported'],
+      marks: [markFile({ hasRevisions })],
       ...follower,
       ...settled.get(objectId),
       kind: 'changed',
