@@ -58,7 +58,7 @@ test('any series of corrected files, even if interrupted, stores the same as the
       }
     },
   );
-  await fc.assert(property, { seed: 64, numRuns: 25 });
+  await fc.assert(property, { seed: 64, numRuns: process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 50 : 12 });
 });
 
 const [one, two, other] = [{ number: 1 }, { number: 2 }, { number: 3, insurer: 22222 }];

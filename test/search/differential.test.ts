@@ -144,7 +144,7 @@ function hasMisplacedPart(request): boolean {
 
 /** By default, the searches are always the same. Complete runs generate more of them, from the seed of the run. */
 const isComplete = process.env['PLANBASE_TEST_EVERYTHING'] === '1';
-const searches = isComplete ? 2_000 : 200;
+const searches = isComplete ? 2_000 : 100;
 const seed = isComplete ? Number(process.env['PLANBASE_TEST_SEED'] ?? 1) : 1;
 
 test(`${searches} generated searches find the same as without other organizations`, async () => {

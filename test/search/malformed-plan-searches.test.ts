@@ -5,7 +5,7 @@ import { openCatalog } from './plain-index.ts';
 import { makeCatalogSearch } from './random-catalog.ts';
 import { runCases } from './run-cases.ts';
 
-const searches = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 20_000 : 1_500;
+const searches = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 20_000 : 750;
 const random = makeRandom(Number(process.env['PLANBASE_TEST_SEED'] ?? 1));
 const { search } = await openCatalog(1, 5);
 

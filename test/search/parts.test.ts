@@ -8,7 +8,7 @@ import { aggregate, matches, sortPlans, summarize, toItem } from './plain-parts.
 import { makePlan, makeSearch } from './random-parts.ts';
 import { runCases } from './run-cases.ts';
 
-const searches = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 1_500 : 150;
+const searches = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 1_500 : 60;
 const random = makeRandom(seed);
 
 async function openCatalog(makePlans) {

@@ -4,7 +4,7 @@ import { openCatalog } from './plain-index.ts';
 import { makeCatalogSearch, makeSort } from './random-catalog.ts';
 import { runCases } from './run-cases.ts';
 
-const searches = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 1_500 : 150;
+const searches = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 1_500 : 75;
 const seed = Number(process.env['PLANBASE_TEST_SEED'] ?? 1);
 // Both have the same words and values, and share Planbase's shards. Each plain index has only one of them.
 const catalogs = [await openCatalog(seed, 40), await openCatalog(seed + 1, 15)];

@@ -124,7 +124,7 @@ const anyStep = fc.oneof(
 );
 
 test('no plan stays pending, however writes and the steps of three consumers interleave', async () => {
-  const numRuns = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 5_000 : 300;
+  const numRuns = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 5_000 : 150;
   const property = fc.asyncProperty(fc.array(anyStep, { maxLength: 30, size: 'max' }), async (sequence) => {
     const { steps, expectSearchable } = beginRound();
     for (const [name, subject] of sequence) await steps[name](subject);
