@@ -29,11 +29,17 @@ async function limitTo(share: number): Promise<void> {
   store.memory = await readMemory(store);
 }
 
+/** An almost empty Redis frees several percent of its memory at any time, as by shrinking buffers. So this adds some. */
+async function nearLimit(): Promise<void> {
+  await store.redis.setrange('ballast', 20_000_000, 'x');
+  await limitTo(0.95);
+}
+
 test('near the memory limit, rejects writes that need more memory', async () => {
   await create('p');
   await create('q');
   expect(memoryWarnings(store.memory)).toEqual([]);
-  await limitTo(0.95);
+  await nearLimit();
   expect(memoryWarnings(store.memory)).toEqual([expect.stringMatching(/9\d% of maxmemory, so creates/)]);
   const rejection = { code: 'unavailable', detail: expect.stringContaining('almost full'), retryAfterS: 30 };
   await expect(create('r')).rejects.toMatchObject(rejection);
@@ -47,7 +53,7 @@ test('near the memory limit, declarations can only shrink', async () => {
   const name = { org: 'o', state: 'TX', planYear: 2026 };
   const zipCodes = [{ zipCode: '77004', counties: ['48201'] }];
   await writeDeclaration(store, name, { zipCodes });
-  await limitTo(0.95);
+  await nearLimit();
   const growing = writeDeclaration(store, { ...name, planYear: 2027 }, { zipCodes });
   await expect(growing).rejects.toMatchObject({ code: 'unavailable', retryAfterS: 30 });
   await writeDeclaration(store, name, { zipCodes: [] });
@@ -55,7 +61,7 @@ test('near the memory limit, declarations can only shrink', async () => {
 });
 
 test('accepts writes again as soon as Redis has room', async () => {
-  await limitTo(0.95);
+  await nearLimit();
   await expect(create('p')).rejects.toMatchObject({ code: 'unavailable' });
   await store.redis.config('SET', 'maxmemory', '0');
   await Bun.sleep(600);
