@@ -79,7 +79,7 @@ async function untilFollowed({ redis }: Store, guard: Guard): Promise<void> {
   }
 }
 
-/** A barrier that gives up also closes its connection, which the next attempt may still find. */
+/** Whether to try again. A barrier that gives up also closes its connection, which the next attempt may still find. */
 const mayPass = (error: unknown) =>
   error instanceof NotReplicatedError ||
   (error instanceof BarrierError && isConnectionFault(error.cause) && !(error.cause instanceof RefusedError));

@@ -73,6 +73,9 @@ test('an amount that is being typed stays when the list arrives', async () => {
   expect(await page.getByLabel('Copay up to').inputValue()).toBe('10');
   await page.keyboard.press('Enter');
   await expectListed('Alder');
+  await page.goBack();
+  await expectListed('Alder', 'Birch', 'Cedar');
+  expect(await page.getByLabel('Copay up to').inputValue()).toBe('');
 });
 
 test("a company's plans are offered only in a layout that holds them, and import as unchanged", async () => {

@@ -6,7 +6,7 @@ import { t } from '../messages/language.ts';
 import { navigate, toHref } from '../navigation/location.ts';
 import { readAmount, toAmountAttributes } from './amount.ts';
 import { Field } from './field.tsx';
-import { useTyped } from './typed.ts';
+import { showUnlessTyping } from './typed.ts';
 
 type Counts = readonly { readonly value: string; readonly count: number }[];
 
@@ -86,7 +86,7 @@ export function Amount({ query, name, text }: Control & { readonly text: string 
         id={name}
         {...toAmountAttributes()}
         placeholder={t('Any')}
-        {...useTyped(query.get(name) ?? '')}
+        ref={showUnlessTyping(query.get(name))}
         onChange={({ currentTarget }) =>
           currentTarget.reportValidity() && change({ [name]: `${readAmount(currentTarget.value) ?? ''}` })
         }

@@ -1,14 +1,11 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
-
 /**
- * Returns the attributes of an input that reports its text only when the user leaves it or presses Enter. They keep what
- * is typed until `value` changes. Otherwise, an answer that arrives meanwhile would erase it.
+ * Returns the `ref` of an input that reports its text only when the user leaves it or presses Enter. With the attribute
+ * `value`, any answer that arrives meanwhile would erase what is being typed. With this, only a new value does.
  */
-export function useTyped(value: string) {
-  const [text, setText] = useState(value);
-  useLayoutEffect(() => setText(value), [value]);
-  return {
-    value: text,
-    onInput: (event: { readonly currentTarget: HTMLInputElement }) => setText(event.currentTarget.value),
+export const showUnlessTyping =
+  (value: string | number | null | undefined) => (input: HTMLInputElement | null) => {
+    const text = `${value ?? ''}`;
+    if (input === null || (input === document.activeElement && input.defaultValue === text)) return;
+    input.defaultValue = text;
+    input.value = text;
   };
-}

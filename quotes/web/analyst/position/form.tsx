@@ -4,7 +4,7 @@ import type { Changes, Query } from '../../../../web/address/query.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { toStateName } from '../../../../web/ui/state-name.ts';
-import { useTyped } from '../../../../web/ui/typed.ts';
+import { showUnlessTyping } from '../../../../web/ui/typed.ts';
 import { allLevels, type Choice, choosePlanYear, markets, type Options } from './choice.ts';
 import { metalLevels } from './rows.ts';
 
@@ -49,7 +49,7 @@ export function PositionForm(props: {
           required
           min={0}
           max={120}
-          {...useTyped(`${choice.age}`)}
+          ref={showUnlessTyping(choice.age)}
           onChange={({ currentTarget }) =>
             currentTarget.reportValidity() && change({ age: currentTarget.value })
           }

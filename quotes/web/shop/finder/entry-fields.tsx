@@ -2,11 +2,7 @@
 import { t } from '../../../../web/messages/language.ts';
 import { readAmount, toAmountAttributes } from '../../../../web/ui/amount.ts';
 import { onFirstTap } from '../../../../web/ui/first-tap.ts';
-
-/** A field with a `value` would lose what is being typed whenever new plans arrive. */
-const showUnlessFocused = (amount: number | undefined) => (input: HTMLInputElement | null) => {
-  if (input !== null && input !== document.activeElement) input.value = `${amount ?? ''}`;
-};
+import { showUnlessTyping } from '../../../../web/ui/typed.ts';
 
 /** Asks how often something is needed, and what it costs each time. */
 export function CountAndPrice(props: {
@@ -28,7 +24,7 @@ export function CountAndPrice(props: {
           required
           min={0}
           max={1_000}
-          ref={showUnlessFocused(props.count)}
+          ref={showUnlessTyping(props.count)}
           onChange={({ currentTarget: input }) =>
             input.reportValidity() && props.onCount(input.valueAsNumber)
           }
@@ -41,7 +37,7 @@ export function CountAndPrice(props: {
           {...toAmountAttributes()}
           required={props.needsPrice}
           placeholder={props.needsPrice ? undefined : t('(optional)')}
-          ref={showUnlessFocused(props.price)}
+          ref={showUnlessTyping(props.price)}
           onChange={({ currentTarget: input }) =>
             input.reportValidity() && props.onPrice(readAmount(input.value))
           }
