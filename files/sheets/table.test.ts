@@ -64,6 +64,8 @@ test.each([
   [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\n'],
   [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN; WI; ND; SD\n'],
   [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN\n'],
+  [',', '\uFEFFobjectId,planType,states\nA,HMO,MN; WI; ND; SD\n1,PPO,MN; WI; ND; SD\n'],
+  [';', 'planType;objectId;states\nHMO;A;MN|WI|ND|SD\nPPO;B;27|55|38|46\n'],
 ])('neither a title nor a list in a cell hides the delimiter %j of %j', async (delimiter, text) => {
   expect(await openPlanTables(new File([text], 'table.csv'))).toMatchObject([{ delimiter }]);
 });

@@ -279,10 +279,14 @@ function findDelimiter(text: string, mayHaveLists: boolean): string | undefined 
     const words = Math.max(...lines.map((line) => countWords(line, delimiter)));
     if (words > best.words) best = { delimiter, words };
   }
-  if (!mayHaveLists || best.delimiter === undefined || hasHeaderAndRows(lines, best.delimiter))
-    return best.delimiter;
-  // A long list in one cell can have more words than the header.
+  if (!mayHaveLists || best.delimiter === undefined) return best.delimiter;
+  // A long list in one cell can have more words than the header. An export's header is known by its column `objectId`.
   const [header = ''] = lines;
+  const ofExport = delimiters.find(
+    (each) => header.includes(each) && header.split(each).includes('objectId'),
+  );
+  if (ofExport !== undefined) return ofExport;
+  if (hasHeaderAndRows(lines, best.delimiter)) return best.delimiter;
   const wordsToBeat = Math.max(2, countWords(header, best.delimiter));
   return (
     delimiters.find((each) => countWords(header, each) > wordsToBeat && splitsEvenly(lines, each)) ??
