@@ -138,6 +138,8 @@ export function testEverywhere(shopper: Awaited<ReturnType<typeof startShopper>>
     await page.locator('.who').click();
     expect(await field('Your age').inputValue()).toBe('45');
     await button('Cancel').click();
+    // The browser reports a closed dialog one frame later. No person goes back that fast, but a test does.
+    await field('Your age').waitFor({ state: 'detached' });
     // Sheets that have changed nothing leave no steps behind.
     await page.goBack();
     await expectShown('See what a health plan will really cost you');
