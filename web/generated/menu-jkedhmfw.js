@@ -1,4 +1,4 @@
-import{r,e,hr}from"./main-060wafrh.js";var l=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,n,oe,c,k,e,l,I}from"./main-8190ks9v.js";import{he,kn,Pr}from"./main-4wkyt64s.js";var v=5;async function S(t){let o={size:0,aggs:{orgs:{terms:{field:"_org",size:v}}}},{aggregations:s={}}=await he(kn.http.POST("/v1/search",{body:o,signal:t,retries:0})),{buckets:a}=s.orgs;return a.map(({key:i})=>i).sort()}function f(t){let o=oe().has("plan")&&oe().has("list")?{view:""}:{};return c({...o,org:t,plan:"",compare:"",cursor:""})}function g(){let t=l(S,"").value??[],o=I()??"",s=(a)=>{a.preventDefault();let i=a.currentTarget;k(f(`${new FormData(i).get("org")}`.trim())),i.reset(),i.closest("details")?.removeAttribute("open")};return e(r,{children:[[...new Set(["",...t,o])].map((a)=>e("a",{href:f(a),"aria-current":a===o||void 0,translate:!1,children:a||"Show all organizations"},a)),e("form",{class:"other-org",onSubmit:s,children:[e("input",{name:"org","aria-label":"Another organization",placeholder:"Another organization",required:!0}),e("button",{type:"submit",children:"Open"})]})]})}var h=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
@@ -83,6 +83,16 @@ import{r,e,hr}from"./main-060wafrh.js";var l=`/* The menu of those who are signe
   font-size: 0.875rem;
   overflow-wrap: anywhere;
 }
+.account .other-org {
+  display: flex;
+  gap: 0.5rem;
+  padding: 0.5rem 1rem 0.75rem;
+  border-bottom: 1px solid var(--line);
+}
+.account .other-org input {
+  flex: 1;
+  min-width: 0;
+}
 .account summary > span > :not(.hide) {
   display: block;
   max-width: 11rem;
@@ -121,4 +131,4 @@ import{r,e,hr}from"./main-060wafrh.js";var l=`/* The menu of those who are signe
     max-width: none;
   }
 }
-`;var c=new CSSStyleSheet;c.replaceSync(l);document.adoptedStyleSheets=[...document.adoptedStyleSheets,c];function y(n){let{entries:o}=n,{sub:a="Account",subject:p=a,name:f=p,org:i,hasAllOrgs:d}=n.user,s=o.filter(({isForStaff:t})=>!t);return e(r,{children:[e("div",{class:"staff-menu",lang:"en",children:[o.filter(({isForStaff:t})=>t).map(m),s.length>0&&e(hr,{label:"Quotes",class:s.some(({isCurrent:t})=>t)?"current":"",children:s.map(m)})]}),e("div",{class:"staff-menu account",lang:"en",children:e(hr,{label:e("span",{translate:!1,children:[e("span",{class:"hide",children:"Signed in as "}),e("span",{children:f})," ",e("small",{children:d?"All organizations":i})]}),children:[d&&i!==void 0&&e("p",{class:"own-org",children:["Your new plans belong to ",i,"."]}),e("button",{type:"button",class:"link",onClick:n.onSignOut,children:"Sign out"})]})})]})}function m({label:n,href:o,isCurrent:a}){return e("a",{href:o,"aria-current":a?"page":void 0,children:n},n)}export{y as StaffMenu};
+`;var y=new CSSStyleSheet;y.replaceSync(h);document.adoptedStyleSheets=[...document.adoptedStyleSheets,y];function Y(t){let{entries:o}=t,{subject:s="Account",name:a=s,org:i,hasAllOrgs:m}=t.user,p=I(),[b,x]=n(!1),u=o.filter(({isForStaff:d})=>!d);return e(r,{children:[e("div",{class:"staff-menu",lang:"en",children:[o.filter(({isForStaff:d})=>d).map(w),u.length>0&&e(Pr,{label:"Quotes",class:u.some(({isCurrent:d})=>d)?"current":"",children:u.map(w)})]}),e("div",{class:"staff-menu account",lang:"en",children:e(Pr,{onOpen:()=>x(!0),label:e("span",{translate:!1,children:[e("span",{class:"hide",children:"Signed in as "}),e("span",{children:a})," ",e("small",{children:m?p??"All organizations":i})]}),children:[m&&(p??i)!==void 0&&e("p",{class:"own-org",children:["Your new plans belong to ",p??i,"."]}),m&&b&&e(g,{}),e("button",{type:"button",class:"link",onClick:t.onSignOut,children:"Sign out"})]})})]})}function w({label:t,href:o,isCurrent:s}){return e("a",{href:o,"aria-current":s?"page":void 0,children:t},t)}export{Y as StaffMenu};
