@@ -29,7 +29,7 @@ openapi: 3.1.0
 # Messages and kinds of problems
 info:
   title: Planbase
-  version: 1.7.2
+  version: 2.0.0
   summary: Store health plans and search them within a second.
   description: |
     Planbase stores each benefit plan as one JSON document: the plan, its cost sharing, and the services it covers. A
@@ -104,7 +104,8 @@ paths:
         paginate are neither repeated nor skipped, unless the write changes the property that you sort by. For a
         consistent snapshot, use `searchPlans` with `paged`. A list that is sorted by a cost, without facets or further
         filters, comes from memory instead, and also has the plans that the index lacks.
-        Without a token, the plans lack `custom`, so do not write them back: that would delete their custom fields.
+        Without a token, the plans lack `custom`. With `include=plan`, an item whose custom fields are hidden has the
+        `revision` 1, so that writing it back gets 412 instead of deleting them.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -194,7 +195,8 @@ paths:
           in: query
           description: >-
             Only plans sold in this county, by FIPS code. Plans that are sold in only part of the county, or whose rates
-            vary within it, match only if you also send `zipCode`.
+            vary within it, match only if you also send `zipCode`. Even with `plans:admin`, such a list is about one
+            organization: the one in `org`, or else your own.
           schema: { $ref: '#/components/schemas/County' }
           example: '48201'
         - name: zipCode
@@ -246,14 +248,13 @@ paths:
           schema: { $ref: '#/components/schemas/Words' }
         - name: copayMin
           in: query
-          description: Minimum copay of the plan itself, not of its services.
+          description: Minimum copay of the plan itself, not of its services. See `copayMax` for a plan that states none.
           schema: { $ref: '#/components/schemas/Amount' }
         - name: copayMax
           in: query
           description: >-
-            Maximum copay of the plan itself, not of its services. If a plan's copay is 0 and none of its benefits has a
-            price, the copay counts as unknown, and the plan does not match. After an import, a plan's copay is the highest
-            of its benefits, or 0 if they have only coinsurance. To find plans with cheap visits, use
+            Maximum copay of the plan itself, not of its services. A plan that states none counts with the highest copay
+            of its benefits, and does not match if none of them has a copay. To find plans with cheap visits, use
             `service=primary-care&serviceCopayMax=30` instead.
           schema: { $ref: '#/components/schemas/Amount' }
           example: 23
@@ -380,6 +381,7 @@ paths:
           in: query
           description: Whether `q` also finds the words in a plan's custom fields, but not the parts of timestamps. Requires a token.
           schema: { $ref: '#/components/schemas/CustomWords' }
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: A page of plans.
@@ -403,11 +405,11 @@ paths:
       tags: [plans]
       summary: Create a plan
       description: >-
-        Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with
-        409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan
-        with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use
-        the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait up to
-        five seconds for that, and read the outcome in `Indexing-State`.
+        Creates a plan and everything in it. Planbase supplies `_org`, `objectType`, `creationDate`, and the IDs of
+        children if you leave them out. Every `objectId` must be unique in your organization, or the request fails with
+        409 `object-owned`. That includes services, even if other plans cover the same ones. To identify the same service
+        across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send
+        `Prefer: wait=5` to wait up to five seconds for that, and read the outcome in `Indexing-State`.
       security:
         - oauth: ['plans:write']
       parameters:
@@ -422,25 +424,20 @@ paths:
             are in use.
           schema: { type: boolean, default: false }
         - $ref: '#/components/parameters/ChangeSet'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         content:
           application/json:
-            schema: { $ref: '#/components/schemas/Plan' }
+            schema: { $ref: '#/components/schemas/PlanInput' }
             example:
               objectId: maple-silver
-              objectType: plan
-              _org: example.com
               planName: Maple Silver 2000
               planType: HMO
-              creationDate: '2026-12-01'
-              planCostShares: { objectId: 'maple-silver:costs', objectType: membercostshare, _org: example.com, deductible: 2000, copay: 30 }
+              planCostShares: { deductible: 2000, copay: 30 }
               linkedPlanServices: &mapleServices
-                - objectId: maple-silver:physical
-                  objectType: planservice
-                  _org: example.com
-                  linkedService: { objectId: 'maple-silver:physical:service', objectType: service, _org: example.com, name: Sports physical }
-                  planserviceCostShares: { objectId: 'maple-silver:physical:costs', objectType: membercostshare, _org: example.com, deductible: 0, copay: 30 }
+                - linkedService: { name: Sports physical }
+                  planserviceCostShares: { deductible: 0, copay: 30 }
       responses:
         '200':
           description: The plan is valid and was not written. Only with `isDryRun=true`.
@@ -507,6 +504,7 @@ paths:
             `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, its typos
             are corrected. Abbreviations such as PCP match the service they stand for.
           schema: { type: array, maxItems: 1, items: { type: string, enum: [meant] } }
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: Suggestions, most frequent first.
@@ -537,6 +535,7 @@ paths:
         - oauth: ['plans:read']
       parameters:
         - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         description: At most 384 KiB.
@@ -598,6 +597,7 @@ paths:
         - oauth: ['plans:read']
       parameters:
         - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         description: At most 2 MiB.
@@ -672,6 +672,7 @@ paths:
           description: Maximum number of counties.
           schema: { type: integer, minimum: 1, maximum: 50, default: 10 }
         - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The counties, best match first.
@@ -702,6 +703,7 @@ paths:
         - oauth: ['plans:read']
       parameters:
         - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         content:
@@ -747,12 +749,6 @@ paths:
         '200':
           description: The matching documents.
           headers:
-            Omitted-Relations:
-              description: >-
-                The relations that the search left out because it did not ask for them, separated by commas, such as
-                `benefit`. Their objects are hits only if the query names their IDs. Send `allRelations: true` to
-                include them. Absent if no relation was left out.
-              schema: { type: string }
             Search-Advice:
               description: >-
                 Why a part of the search can have no effect, and what to write instead. Up to three texts, each in
@@ -778,7 +774,6 @@ paths:
   /v1/elastic/plans/_search:
     post:
       operationId: searchPlanIndex
-      x-handler: optional
       tags: [elastic]
       summary: Search plans as in Elasticsearch
       description: >-
@@ -817,6 +812,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -872,7 +868,6 @@ paths:
         '503': { $ref: '#/components/responses/ElasticUnavailable' }
     get:
       operationId: listPlanIndex
-      x-handler: optional
       tags: [elastic]
       summary: Search by URL
       description: >-
@@ -909,6 +904,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200': { $ref: '#/components/responses/ElasticHits' }
         '400': { $ref: '#/components/responses/ElasticMalformed' }
@@ -923,7 +919,6 @@ paths:
   /v1/elastic/plans/_count:
     post:
       operationId: countPlanIndex
-      x-handler: optional
       tags: [elastic]
       summary: Count the plans that match a query
       description: >-
@@ -942,6 +937,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -964,7 +960,6 @@ paths:
         '503': { $ref: '#/components/responses/ElasticUnavailable' }
     get:
       operationId: countWholePlanIndex
-      x-handler: optional
       tags: [elastic]
       summary: Count by URL
       description: >-
@@ -984,6 +979,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200': { $ref: '#/components/responses/ElasticCount' }
         '400': { $ref: '#/components/responses/ElasticMalformed' }
@@ -997,7 +993,6 @@ paths:
   /v1/elastic/_msearch:
     post:
       operationId: multiSearch
-      x-handler: optional
       tags: [elastic]
       summary: Send several searches for plans
       description: >-
@@ -1014,6 +1009,7 @@ paths:
         - $ref: '#/components/parameters/ElasticMaxConcurrentSearches'
         - $ref: '#/components/parameters/ElasticMaxConcurrentShardRequests'
         - $ref: '#/components/parameters/ElasticCcsMinimizeRoundtrips'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         x-max-bytes: 131072
@@ -1048,7 +1044,6 @@ paths:
   /v1/elastic/plans/_msearch:
     post:
       operationId: multiSearchPlanIndex
-      x-handler: optional
       tags: [elastic]
       summary: Send several searches to the index of plans
       description: >-
@@ -1064,6 +1059,7 @@ paths:
         - $ref: '#/components/parameters/ElasticMaxConcurrentSearches'
         - $ref: '#/components/parameters/ElasticMaxConcurrentShardRequests'
         - $ref: '#/components/parameters/ElasticCcsMinimizeRoundtrips'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         x-max-bytes: 131072
@@ -1098,7 +1094,6 @@ paths:
   /v1/elastic/_search:
     post:
       operationId: searchAnyIndex
-      x-handler: optional
       tags: [elastic]
       summary: Search plans without naming the index
       description: >-
@@ -1134,6 +1129,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -1157,7 +1153,6 @@ paths:
         '503': { $ref: '#/components/responses/ElasticUnavailable' }
     get:
       operationId: listAnyIndex
-      x-handler: optional
       tags: [elastic]
       summary: Search by URL without naming the index
       description: >-
@@ -1193,6 +1188,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200': { $ref: '#/components/responses/ElasticHits' }
         '400': { $ref: '#/components/responses/ElasticMalformed' }
@@ -1207,7 +1203,6 @@ paths:
   /v1/elastic/_count:
     post:
       operationId: countAnyIndex
-      x-handler: optional
       tags: [elastic]
       summary: Count plans without naming the index
       description: >-
@@ -1226,6 +1221,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -1248,7 +1244,6 @@ paths:
         '503': { $ref: '#/components/responses/ElasticUnavailable' }
     get:
       operationId: countWholeAnyIndex
-      x-handler: optional
       tags: [elastic]
       summary: Count by URL without naming the index
       description: >-
@@ -1267,6 +1262,7 @@ paths:
         - $ref: '#/components/parameters/ElasticIgnoreThrottled'
         - $ref: '#/components/parameters/ElasticAllowNoIndices'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200': { $ref: '#/components/responses/ElasticCount' }
         '400': { $ref: '#/components/responses/ElasticMalformed' }
@@ -1280,7 +1276,6 @@ paths:
   /v1/elastic/plans/_doc/{id}:
     get:
       operationId: getPlanDocument
-      x-handler: optional
       tags: [elastic]
       summary: Get a plan as in Elasticsearch
       description: >-
@@ -1298,6 +1293,7 @@ paths:
         - $ref: '#/components/parameters/ElasticFilterPath'
         - $ref: '#/components/parameters/ElasticPreference'
         - $ref: '#/components/parameters/ElasticRealtime'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200': { $ref: '#/components/responses/ElasticDocument' }
         '400': { $ref: '#/components/responses/ElasticMalformed' }
@@ -1305,6 +1301,7 @@ paths:
         '403': { $ref: '#/components/responses/ElasticForbidden' }
         '404': { $ref: '#/components/responses/ElasticDocument' }
         '406': { $ref: '#/components/responses/ElasticNotAcceptable' }
+        '409': { $ref: '#/components/responses/ElasticAmbiguous' }
         '429': { $ref: '#/components/responses/ElasticTooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/ElasticUnavailable' }
@@ -1312,7 +1309,6 @@ paths:
   /v1/elastic/plans/_mget:
     post:
       operationId: getPlanDocuments
-      x-handler: optional
       tags: [elastic]
       summary: Get several plans by their IDs
       description: >-
@@ -1329,6 +1325,7 @@ paths:
         - $ref: '#/components/parameters/ElasticFilterPath'
         - $ref: '#/components/parameters/ElasticPreference'
         - $ref: '#/components/parameters/ElasticRealtime'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -1344,6 +1341,7 @@ paths:
         '403': { $ref: '#/components/responses/ElasticForbidden' }
         '406': { $ref: '#/components/responses/ElasticNotAcceptable' }
         '408': { $ref: '#/components/responses/ElasticBodyTimeout' }
+        '409': { $ref: '#/components/responses/ElasticAmbiguous' }
         '413': { $ref: '#/components/responses/ElasticTooLarge' }
         '415': { $ref: '#/components/responses/ElasticUnsupportedMediaType' }
         '429': { $ref: '#/components/responses/ElasticTooManyRequests' }
@@ -1353,7 +1351,6 @@ paths:
   /v1/elastic/_mget:
     post:
       operationId: getAnyDocuments
-      x-handler: optional
       tags: [elastic]
       summary: Get several plans without naming the index
       description: >-
@@ -1369,6 +1366,7 @@ paths:
         - $ref: '#/components/parameters/ElasticFilterPath'
         - $ref: '#/components/parameters/ElasticPreference'
         - $ref: '#/components/parameters/ElasticRealtime'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -1384,6 +1382,7 @@ paths:
         '403': { $ref: '#/components/responses/ElasticForbidden' }
         '406': { $ref: '#/components/responses/ElasticNotAcceptable' }
         '408': { $ref: '#/components/responses/ElasticBodyTimeout' }
+        '409': { $ref: '#/components/responses/ElasticAmbiguous' }
         '413': { $ref: '#/components/responses/ElasticTooLarge' }
         '415': { $ref: '#/components/responses/ElasticUnsupportedMediaType' }
         '429': { $ref: '#/components/responses/ElasticTooManyRequests' }
@@ -1393,7 +1392,6 @@ paths:
   /v1/elastic/_search/scroll:
     post:
       operationId: continueScroll
-      x-handler: optional
       tags: [elastic]
       summary: Get the next page of a scroll
       description: >-
@@ -1408,6 +1406,7 @@ paths:
         - $ref: '#/components/parameters/Pretty'
         - $ref: '#/components/parameters/ElasticFilterPath'
         - $ref: '#/components/parameters/ElasticScroll'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 524288
         content:
@@ -1431,7 +1430,6 @@ paths:
         '503': { $ref: '#/components/responses/ElasticUnavailable' }
     delete:
       operationId: closeScroll
-      x-handler: optional
       tags: [elastic]
       summary: Close scrolls
       description: >-
@@ -1441,6 +1439,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Pretty'
         - $ref: '#/components/parameters/ElasticFilterPath'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-on-delete: true
         x-max-bytes: 524288
@@ -1466,7 +1465,6 @@ paths:
   /v1/elastic/plans/_pit:
     post:
       operationId: openPointInTime
-      x-handler: optional
       tags: [elastic]
       summary: Open a point in time
       description: >-
@@ -1482,6 +1480,7 @@ paths:
         - $ref: '#/components/parameters/ElasticPreference'
         - $ref: '#/components/parameters/ElasticIgnoreUnavailable'
         - $ref: '#/components/parameters/ElasticExpandWildcards'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -1506,7 +1505,6 @@ paths:
   /v1/elastic/_pit:
     delete:
       operationId: closePointInTime
-      x-handler: optional
       tags: [elastic]
       summary: Close a point in time
       description: >-
@@ -1516,6 +1514,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Pretty'
         - $ref: '#/components/parameters/ElasticFilterPath'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-on-delete: true
         x-max-bytes: 131072
@@ -1541,7 +1540,6 @@ paths:
   /v1/elastic/plans:
     get:
       operationId: getPlanIndex
-      x-handler: optional
       tags: [elastic]
       summary: Confirm that the index of plans exists
       description: >-
@@ -1567,7 +1565,6 @@ paths:
   /v1/elastic:
     get:
       operationId: pingPlanIndex
-      x-handler: optional
       tags: [elastic]
       summary: Answer an Elasticsearch client's ping
       description: >-
@@ -1589,7 +1586,6 @@ paths:
   /v1/elastic/plans/_field_caps:
     post:
       operationId: findPlanFields
-      x-handler: optional
       tags: [elastic]
       summary: List the searchable fields that a body names
       description: >-
@@ -1601,6 +1597,7 @@ paths:
         - $ref: '#/components/parameters/ElasticFilterPath'
         - $ref: '#/components/parameters/ChangeToken'
         - $ref: '#/components/parameters/Pretty'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         x-max-bytes: 131072
         content:
@@ -1623,7 +1620,6 @@ paths:
         '503': { $ref: '#/components/responses/ElasticUnavailable' }
     get:
       operationId: listPlanFields
-      x-handler: optional
       tags: [elastic]
       summary: List the searchable fields
       description: >-
@@ -1637,6 +1633,7 @@ paths:
         - $ref: '#/components/parameters/ElasticFilterPath'
         - $ref: '#/components/parameters/ChangeToken'
         - $ref: '#/components/parameters/Pretty'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200': { $ref: '#/components/responses/ElasticFields' }
         '400': { $ref: '#/components/responses/ElasticMalformed' }
@@ -1675,6 +1672,7 @@ paths:
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/ChangeToken'
         - $ref: '#/components/parameters/CacheControl'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The plan.
@@ -1703,6 +1701,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Ambiguous' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
@@ -1713,7 +1712,8 @@ paths:
       summary: Create or replace a plan
       description: >-
         Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if it
-        does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed.
+        does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed. If you
+        leave out `creationDate` or the ID of a child, the stored one is kept.
 
 
         If you get no response, retry; these preconditions keep the request from being applied twice. With an
@@ -1732,19 +1732,17 @@ paths:
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
         - $ref: '#/components/parameters/ChangeSet'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         content:
           application/json:
-            schema: { $ref: '#/components/schemas/Plan' }
+            schema: { $ref: '#/components/schemas/PlanInput' }
             example:
               objectId: maple-silver
-              objectType: plan
-              _org: example.com
               planName: Maple Silver 2500
               planType: HMO
-              creationDate: '2026-12-01'
-              planCostShares: { objectId: 'maple-silver:costs', objectType: membercostshare, _org: example.com, deductible: 2500, copay: 30 }
+              planCostShares: { deductible: 2500, copay: 30 }
               linkedPlanServices: *mapleServices
       responses:
         '200':
@@ -1791,8 +1789,9 @@ paths:
         Changes parts of the plan if its `ETag` is in `If-Match`. The `Content-Type` selects the kind of patch:
 
         - `application/json`: a partial plan. Its values replace the stored ones. An object in a list is matched by its
-          `objectId`, and a network tier's cost sharing by its `tier`. An unmatched object is added to the list and must
-          be complete. Nothing is removed.
+          `objectId`. Without one, it is matched by its `code`, or else by its name, and several matches return 422. A
+          network tier's cost sharing is matched by its `tier`. An unmatched object is added to the list. Nothing is
+          removed.
         - `application/merge-patch+json`: JSON Merge Patch (RFC 7396). Replaces lists as a whole.
         - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
           `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
@@ -1818,6 +1817,8 @@ paths:
 
         If you change a benefit's amounts but not its `text`, the text is removed, because it would contradict them.
 
+        With every kind of patch, a new object needs only what it needs in `createPlan`.
+
         If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
       security:
         - oauth: ['plans:write']
@@ -1829,6 +1830,7 @@ paths:
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
         - $ref: '#/components/parameters/ChangeSet'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         content:
@@ -1839,17 +1841,14 @@ paths:
                 summary: Change the copay of one service
                 value:
                   linkedPlanServices:
-                    - objectId: maple-silver:physical
+                    - linkedService: { name: Sports physical }
                       planserviceCostShares: { copay: 20 }
               addService:
                 summary: Add a service
                 value:
                   linkedPlanServices:
-                    - linkedService: { _org: example.com, objectId: maple-silver:eye-exam:service, objectType: service, name: Eye exam }
-                      planserviceCostShares: { deductible: 0, _org: example.com, copay: 15, objectId: maple-silver:eye-exam:costs, objectType: membercostshare }
-                      _org: example.com
-                      objectId: maple-silver:eye-exam
-                      objectType: planservice
+                    - linkedService: { name: Eye exam }
+                      planserviceCostShares: { deductible: 0, copay: 15 }
           application/merge-patch+json:
             schema: { $ref: '#/components/schemas/MergePatch' }
           application/json-patch+json:
@@ -1901,6 +1900,7 @@ paths:
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
         - $ref: '#/components/parameters/ChangeSet'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '204':
           description: Deleted.
@@ -1914,6 +1914,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Ambiguous' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '428': { $ref: '#/components/responses/PreconditionRequired' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
@@ -1928,9 +1929,9 @@ paths:
       tags: [plans]
       summary: List the revisions of a plan
       description: >-
-        Returns who changed the plan, how, and when, newest first. Revisions outlive the plan. If the plan belonged to
-        several organizations over time, each sees only its own revisions. New revisions are listed after about a
-        second; send a `Change-Token` to include a write.
+        Returns who changed the plan, how, and when, newest first. Revisions outlive the plan. If other
+        organizations have had a plan with this ID, their revisions are not listed. New revisions are listed after about
+        a second; send a `Change-Token` to include a write.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -1947,6 +1948,7 @@ paths:
             A revision without links is followed by the next older one. The list ends early if a revision is missing.
             A page may be short although another follows.
           schema: { $ref: '#/components/schemas/RevisionNumber' }
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: A page of revisions.
@@ -1960,6 +1962,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Ambiguous' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
@@ -1978,6 +1981,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/HasLinks'
         - $ref: '#/components/parameters/HasNames'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The revision.
@@ -1999,7 +2003,6 @@ paths:
       - $ref: '#/components/parameters/Revision'
     get:
       operationId: getBase
-      x-handler: optional
       tags: [plans]
       summary: Get the revision before another
       description: >-
@@ -2007,6 +2010,8 @@ paths:
         revision before its original. If it has been erased or lost, the response is 404, never an older revision.
       security:
         - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The earlier revision, with its links.
@@ -2051,6 +2056,7 @@ paths:
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
         - $ref: '#/components/parameters/ChangeSet'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: Undone. Returns the whole plan.
@@ -2102,6 +2108,7 @@ paths:
             Compares the plan with another plan, such as last year's, instead of an earlier revision. Uses the current
             revision of both.
           schema: { $ref: '#/components/schemas/ObjectId' }
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The difference.
@@ -2113,6 +2120,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Ambiguous' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
@@ -2132,6 +2140,8 @@ paths:
         have none.
       security:
         - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The findings.
@@ -2143,6 +2153,7 @@ paths:
         '403': { $ref: '#/components/responses/ForbiddenOrOff' }
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Ambiguous' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
@@ -2159,6 +2170,8 @@ paths:
         deleted plan, until it has been removed from the index.
       security:
         - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The indexing status.
@@ -2170,6 +2183,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Ambiguous' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
@@ -2209,6 +2223,7 @@ paths:
             The last `Change-Token` that you received. A dry run's token is then at least as new, so it still covers your
             writes. A value that is no token is ignored.
           schema: { type: string, maxLength: 65536 }
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         x-max-bytes: 2097152
@@ -2275,6 +2290,7 @@ paths:
           in: query
           description: Whether to include `gapAt`.
           schema: { type: boolean }
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The change sets.
@@ -2329,6 +2345,7 @@ paths:
         - $ref: '#/components/parameters/HasNames'
         - $ref: '#/components/parameters/HistoryActor'
         - $ref: '#/components/parameters/HistoryPerson'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: A page of revisions.
@@ -2361,6 +2378,7 @@ paths:
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The object.
@@ -2381,6 +2399,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Ambiguous' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
@@ -2423,6 +2442,7 @@ paths:
             The last `Change-Token` that you received. The response's token is then at least as new, so it still covers
             your writes. A value that is no token is ignored.
           schema: { type: string, maxLength: 65536 }
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The declaration.
@@ -2453,6 +2473,8 @@ paths:
         check: if two requests send the same list, the later one is kept.
       security:
         - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         content:
@@ -2545,6 +2567,7 @@ paths:
           description: The organization, if it is not that of the token.
           schema: { $ref: '#/components/schemas/Org' }
         - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The positions.
@@ -2592,6 +2615,8 @@ paths:
         an insurer's `drugs.json` to this form.
       security:
         - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         description: At most 4 MiB.
@@ -2626,6 +2651,8 @@ paths:
       description: Returns the drug lists (formularies) of an insurer's plans in a state and plan year.
       security:
         - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The lists.
@@ -2669,6 +2696,7 @@ paths:
           description: With `gzip`, the response is compressed. Browsers and most HTTP clients send this by themselves.
           schema: { type: string, maxLength: 4096 }
           example: gzip
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The names.
@@ -2706,6 +2734,8 @@ paths:
         leaves only one drug, so save the response of `getDrugNames` first if you want the others back.
       security:
         - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         description: At most 4 MiB.
@@ -2763,6 +2793,7 @@ paths:
         - $ref: '#/components/parameters/ChangesLimit'
         - $ref: '#/components/parameters/LastEventId'
         - $ref: '#/components/parameters/HasChangeSets'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The changes after the position.
@@ -2808,6 +2839,7 @@ paths:
           description: Maximum number of plans per page.
           schema: { type: integer, minimum: 1, maximum: 1000, default: 1000 }
         - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: A page of plans, least recently changed first.
@@ -2856,10 +2888,11 @@ paths:
   /v1/pipeline/consumers:
     get:
       operationId: getConsumers
-      x-handler: optional
       tags: [operations]
-      summary: Count the search consumers
-      description: Shows how many search consumers are connected to the message broker. A relay counts them every few seconds.
+      summary: Check the consumers
+      description: >-
+        Shows how many search consumers are connected to the message broker, and when a history consumer last reported.
+        Both are updated every few seconds.
       security:
         - oauth: ['plans:admin']
       responses:
@@ -3099,7 +3132,8 @@ paths:
           in: query
           description: >-
             What to do when a plan differs from the stored one: `keep` the stored plan and return 409 for the line, or
-            `replace` it.
+            `replace` it. With `keep`, a line is `unchanged` even if the stored plan also has a benefit's `text` that a write
+            would drop, or a copay of its own that only repeats the highest of its benefits.
           schema: { type: string, enum: [keep, replace], default: keep }
         - name: hasToken
           in: query
@@ -3112,13 +3146,14 @@ paths:
         - name: Prefer
           in: header
           description: >-
-            With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write. With `read-ahead`,
-            it reads the whole body, or its first 1,000 lines or 2 MiB, before it writes or responds. A request within
-            those limits then cannot stall behind nginx, which may stop sending once a response has begun. With
-            `count-removed-custom`, the result of a line that removes custom fields has `removedCustom`.
+            Preferences (RFC 7240). With `read-ahead`, the import reads the whole body, or its first 1,000 lines or
+            2 MiB, before it writes or responds. A request within those limits then cannot stall behind nginx, which may
+            stop sending once a response has begun. With `count-removed-custom`, the result of a line that removes custom
+            fields has `removedCustom`.
           schema: { type: string, maxLength: 1024 }
-          example: handling=strict
+          example: read-ahead
         - $ref: '#/components/parameters/ChangeSet'
+        - $ref: '#/components/parameters/Organization'
       requestBody:
         required: true
         content:
@@ -3126,15 +3161,15 @@ paths:
             schema:
               anyOf:
                 - { type: string, title: the whole text, description: One of the following per line. }
-                - $ref: '#/components/schemas/Plan'
-                - $ref: '#/components/schemas/PlanAtRevision'
+                - $ref: '#/components/schemas/PlanInput'
+                - $ref: '#/components/schemas/PlanInputAtRevision'
                 - $ref: '#/components/schemas/PlanDeletion'
             examples:
               plans:
                 summary: Two new plans
                 value: |
-                  {"objectId":"cedar-bronze","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-bronze:costs","objectType":"membercostshare","_org":"example.com","deductible":7000,"copay":50}}
-                  {"objectId":"cedar-gold","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-gold:costs","objectType":"membercostshare","_org":"example.com","deductible":1000,"copay":20}}
+                  {"objectId":"cedar-bronze","planType":"EPO","planCostShares":{"deductible":7000,"copay":50}}
+                  {"objectId":"cedar-gold","planType":"EPO","planCostShares":{"deductible":1000,"copay":20}}
       responses:
         '200':
           description: One result per line.
@@ -3200,6 +3235,7 @@ paths:
           explode: true
           description: Only plans for this plan year. Repeat the parameter for several years.
           schema: { type: array, maxItems: 20, items: { type: integer, minimum: 1900, maximum: 2999 } }
+        - $ref: '#/components/parameters/Organization'
       responses:
         '200':
           description: The plans, least recently changed first.
@@ -3223,7 +3259,6 @@ paths:
   /v1/me:
     get:
       operationId: getMe
-      x-handler: optional
       tags: [sign-in]
       summary: Get the caller
       description: >-
@@ -3252,7 +3287,6 @@ paths:
   /v1/sign-in:
     get:
       operationId: getSignIn
-      x-handler: optional
       tags: [sign-in]
       summary: Get the sign-in settings
       description: >-
@@ -3613,6 +3647,14 @@ components:
         latest 100,000 keys are kept.
       schema: { type: string }
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
+    Organization:
+      name: Organization
+      in: header
+      description: >-
+        Answers the request as for a member of this organization. An ID is unique only in its organization, so with
+        `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization.
+        Percent-encode `%` and all characters outside ASCII, as UTF-8.
+      schema: { $ref: '#/components/schemas/EncodedOrg' }
     OnBehalfOf:
       name: On-Behalf-Of
       in: header
@@ -3632,7 +3674,8 @@ components:
       in: header
       description: >-
         A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together.
-        `Change-Reason` is its name. A transaction without this header gets a new ID.
+        `Change-Reason` is its name. A transaction without this header gets a new ID. If a transaction's ID marks it as
+        an undo, as `listChangeSets` describes, a `put` in it keeps each benefit's `text`, even one that other writes drop.
       schema: { $ref: '#/components/schemas/ChangeSetId' }
     HasChangeSets:
       name: hasChangeSets
@@ -3683,9 +3726,7 @@ components:
         Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write
         succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are
         indexed after those that your organization's running import has already stored. It ends early if the server is
-        shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also
-        rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept
-        these values, so you can always send back what is stored.
+        shutting down or too many requests are waiting. `return=minimal` omits the response body.
       schema: { type: string, maxLength: 1024 }
       example: wait=5
     IfMatch:
@@ -3804,31 +3845,29 @@ components:
       description: >-
         The request is malformed: an invalid or unknown parameter, a header that is too long, or a body that is not
         valid JSON. `detail` says where.
-      content: &problem
-        application/problem+json:
-          schema: { $ref: '#/components/schemas/Problem' }
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [malformed-body, malformed-parameter]
     MalformedOrForeignCursor:
       description: The request is malformed, or the `cursor` belongs to another search or caller.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [malformed-body, malformed-parameter, foreign-cursor]
     CursorExpired:
       description: The `cursor` has expired. Start the search again without one.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [cursor-expired]
     MalformedHeader:
       description: A header is too long, or the request has query parameters, which this operation does not take.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [malformed-parameter]
     BodyTimeout:
       description: The body did not arrive in time. The connection is closed; retry.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [body-timeout]
     Unauthenticated:
       description: The bearer token is missing, expired, or invalid.
       headers:
         WWW-Authenticate: { $ref: '#/components/headers/WWWAuthenticate' }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [unauthenticated, invalid-token]
     Forbidden:
       description: The token lacks a required scope, has no organization, or belongs to a different organization.
@@ -3836,7 +3875,7 @@ components:
         WWW-Authenticate:
           description: The scope that is missing (RFC 6750).
           schema: { type: string }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [insufficient-scope, foreign-org]
     ForbiddenOrOff:
       description: The token does not allow this request, or the request needs quoting and the server has `INSURANCE=off`.
@@ -3844,59 +3883,68 @@ components:
         WWW-Authenticate:
           description: The scope that is missing (RFC 6750).
           schema: { type: string }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [insufficient-scope, foreign-org, insurance-off]
     NotFound:
       description: Not found, or not visible to the caller.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [not-found]
     NotAcceptable:
       description: The operation supports none of the media types in `Accept`.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [not-acceptable]
+    Ambiguous:
+      description: >-
+        Several organizations have this ID, and you may see them all. Name one of `orgs` in the header `Organization`.
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+      x-problems: [ambiguous-id]
     Conflict:
       description: >-
-        The plan already exists (`already-exists`), or an `objectId` in it is already in use (`object-owned`);
-        `errors` lists which.
+        The plan already exists (`already-exists`), or an `objectId` in it is already in use (`object-owned`); `errors`
+        lists which. Or the request needs the header `Organization` (`ambiguous-id`).
       headers:
         ETag:
           description: >-
             The entity tag of the stored plan, if it is identical to the one you sent. This means that an earlier
             attempt succeeded.
           schema: { $ref: '#/components/schemas/EntityTag' }
-      content: *problem
-      x-problems: [already-exists, object-owned]
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+      x-problems: [already-exists, object-owned, ambiguous-id]
     Owned:
-      description: An `objectId` in the plan is already in use by another plan; `errors` lists which.
-      content: *problem
-      x-problems: [object-owned]
+      description: >-
+        An `objectId` in the plan is already in use by another plan; `errors` lists which. Or the request needs the
+        header `Organization` (`ambiguous-id`).
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+      x-problems: [object-owned, ambiguous-id]
     OwnedOrFailedTest:
       description: >-
         An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` operation in the
-        patch failed.
-      content: *problem
-      x-problems: [object-owned, patch-test-failed]
+        patch failed. Or the request needs the header `Organization` (`ambiguous-id`).
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+      x-problems: [object-owned, patch-test-failed, ambiguous-id]
     OwnedOrContradicted:
       description: >-
         Later revisions changed the same values, or there is no earlier state to restore (`undo-conflict`); or an
-        `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the conflicts.
-      content: *problem
-      x-problems: [undo-conflict, object-owned]
+        `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the conflicts. Or the
+        request needs the header `Organization` (`ambiguous-id`).
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+      x-problems: [undo-conflict, object-owned, ambiguous-id]
     TransactionConflict:
       description: >-
         A new plan already exists (`already-exists`), an `objectId` is in use by another plan (`object-owned`), or later
-        revisions contradict an undo (`undo-conflict`). Nothing was written.
-      content: *problem
-      x-problems: [already-exists, object-owned, undo-conflict]
+        revisions contradict an undo (`undo-conflict`). Or the request needs the header `Organization` (`ambiguous-id`).
+        Nothing was written.
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+      x-problems: [already-exists, object-owned, undo-conflict, ambiguous-id]
     OutdatedWrite:
       description: A plan has changed since you read it; `errors` lists which. Nothing was written.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [precondition-failed]
     InvalidTransaction:
       description: >-
         A write is invalid, or would make its plan invalid; `errors` lists what to fix. Or the `Idempotency-Key`
         was already used with a different body.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [invalid-body, invalid-result, patch-not-applicable, idempotency-key-reused]
     Rebuilding:
       description: Another rebuild is running.
@@ -3905,13 +3953,13 @@ components:
           description: The path of the running rebuild.
           required: true
           schema: { type: string, format: uri-reference }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [rebuild-running]
     Gone:
       description: >-
         The position is too old, so changes would be missed. Read all plans again (`exportPlans`), then continue from
         the export's `Change-Token`.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [too-old]
     PreconditionFailed:
       description: >-
@@ -3921,19 +3969,19 @@ components:
         ETag:
           description: The current entity tag of the plan.
           schema: { $ref: '#/components/schemas/EntityTag' }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [precondition-failed]
     TooLarge:
       description: The body, or the resulting plan, exceeds the size limit.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [body-too-large]
     TooManyPlans:
       description: The organization has as many plans as the operator allows.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [too-many-plans]
     TooLargeOrTooMany:
       description: The request exceeds a size limit, or the organization would have more plans than the operator allows.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [body-too-large, too-many-plans]
     UnsupportedMediaType:
       description: >-
@@ -3949,29 +3997,29 @@ components:
         Accept-Patch:
           description: The media types that `PATCH` accepts (RFC 5789).
           schema: { type: string }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [unsupported-media-type]
     Invalid:
       description: The body does not match the schema. `errors` lists what to fix.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [invalid-body]
     InvalidOrReused:
       description: >-
         The body does not match the schema; `errors` lists what to fix. Or the `Idempotency-Key` was already used with a
         different body.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [invalid-body, idempotency-key-reused]
     InvalidResult:
       description: The patch is invalid, cannot be applied, or would make the plan invalid; `detail` says why.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [invalid-body, patch-not-applicable, invalid-result]
     InvalidWithoutChange:
       description: Undoing this change would make the plan invalid; `errors` says why.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [invalid-result]
     PreconditionRequired:
       description: The request needs `If-Match` with the plan's current `ETag`.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [precondition-required]
     TooManyRequests:
       description: >-
@@ -3981,19 +4029,19 @@ components:
         Retry-After: { $ref: '#/components/headers/RetryAfter' }
         RateLimit: { $ref: '#/components/headers/RateLimit' }
         RateLimit-Policy: { $ref: '#/components/headers/RateLimitPolicy' }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [too-many-requests]
     HeadTooLarge:
       description: >-
         The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The
         connection is closed. Only the reverse proxy sends a problem body; without a proxy, the body is empty.
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [head-too-large]
     Unavailable:
       description: Temporarily unavailable. Retry after `Retry-After` seconds.
       headers:
         Retry-After: { $ref: '#/components/headers/RetryAfter' }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [unavailable]
     ElasticHits:
       description: The matching plans.
@@ -4127,6 +4175,10 @@ components:
           schema: { type: string }
       content: *elasticProblem
       x-problems: [insufficient-scope, foreign-org]
+    ElasticAmbiguous:
+      description: Several organizations have an ID, and you may see them all. Name one in the header `Organization`.
+      content: *elasticProblem
+      x-problems: [ambiguous-id]
     ElasticNotAcceptable:
       description: The operation supports none of the media types in `Accept`.
       content: *elasticProblem
@@ -4174,13 +4226,13 @@ components:
         have succeeded: retry with the same `Idempotency-Key`, or read the plan before you retry.
       headers:
         Retry-After: { $ref: '#/components/headers/RetryAfter' }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [unavailable, outcome-unknown]
     NotReady:
       description: Not ready. Send requests to another instance.
       headers:
         Retry-After: { $ref: '#/components/headers/RetryAfter' }
-      content: *problem
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
       x-problems: [unavailable, stopping]
 
   schemas:
@@ -4192,11 +4244,8 @@ components:
       pattern: '^(?!\.{1,2}$)[^\u0000-\u001F\u007F\uD800-\uDFFF\uFFFD]+$'
       x-pattern-words: must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..
       description: >-
-        The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). A write gets 409
-        `object-owned` if another plan uses the ID, or if another organization removed it within the past hour. IDs of
-        the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports create, are reserved if they begin with a domain
-        name or contain a HIOS plan ID. To add a reserved ID, `ORG` must be your organization, or you need
-        `plans:admin`. A server with `REQUIRE_ORG_PREFIX` requires every new ID to begin with `ORG:`.
+        The object's ID, unique in its organization and at most 128 characters. A write gets 409 `object-owned` if
+        another plan of the organization uses the ID.
       example: 12xvxc345ssdsds-508
       x-index: { type: keyword }
     Position:
@@ -4205,6 +4254,14 @@ components:
       x-pattern-words: must be 1 to 2048 letters, digits or . _ ~ -
       description: An opaque position. Store and send it as is; do not parse or compare it.
       example: '1511222400000000'
+    EncodedOrg:
+      type: string
+      description: The name of an organization, encoded as by `encodeURIComponent`.
+      minLength: 1
+      maxLength: 3060
+      # The percent-encoding of each character that `Org` allows, as UTF-8.
+      pattern: '^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|(?:[Cc][2-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){1,255}$'
+      x-pattern-words: must be 1 to 255 characters, with % and non-ASCII characters percent-encoded as UTF-8
     HeaderText:
       type: string
       maxLength: 4096
@@ -4327,7 +4384,7 @@ components:
           x-index: { type: keyword }
         planYear: { type: integer, minimum: 1900, maximum: 2999, example: 2026, x-index: { type: integer } }
         validFrom: { $ref: '#/components/schemas/Day', description: The plan's effective date., x-index: { type: date, format: yyyy-MM-dd } }
-        validTo: { $ref: '#/components/schemas/Day', description: The last day the plan is in effect; absent if it has no end date., x-index: { type: date, format: yyyy-MM-dd } }
+        validTo: { $ref: '#/components/schemas/Day', description: The last day the plan is in effect; absent if it has no end date. It must not be before `validFrom`., x-index: { type: date, format: yyyy-MM-dd } }
         state: { $ref: '#/components/schemas/State' }
         market: { $ref: '#/components/schemas/Label', description: 'Who can buy the plan: `Individual` for people who buy their own coverage, or `Small Group` or `Large Group` for employers.', example: Individual }
         metalLevel: { $ref: '#/components/schemas/Label', description: 'The plan category as CMS writes it, such as `Gold` or `Expanded Bronze`. It indicates the share of covered costs that the plan pays on average, from about 60% for Bronze to 90% for Platinum.', example: Gold }
@@ -4394,7 +4451,7 @@ components:
             maxItems: 1000
             items: { type: string, minLength: 1, maxLength: 5, pattern: '^[0-9]{1,5}$', x-pattern-words: must be one to five digits }
         validFrom: { $ref: '#/components/schemas/Day', description: The first day these rates apply; absent if they apply for as long as the plan does. }
-        validTo: { $ref: '#/components/schemas/Day', description: The last day these rates apply. }
+        validTo: { $ref: '#/components/schemas/Day', description: The last day these rates apply. It must not be before `validFrom`. }
         prices: { $ref: '#/components/schemas/AgePrices', description: The monthly rate for one person. }
         tobaccoPrices: { $ref: '#/components/schemas/AgePrices', description: 'The monthly rate for one person who uses tobacco, if it differs.' }
         unknownAges: { $ref: '#/components/schemas/AgeBands', description: 'Ages whose rate is unknown. They are not quoted, rather than quoted at a younger age''s rate.' }
@@ -4474,9 +4531,10 @@ components:
       type: object
       description: >-
         Cost sharing: what the member pays for care, apart from the premium. The `deductible` is what the member pays
-        each year before the plan starts to pay, and the `copay` is a fixed amount per service.
+        each year before the plan starts to pay, and the `copay` is a fixed amount per service. A plan that has
+        `benefits` may leave out its own `copay`. Any other plan needs one, and so does every linked service.
       additionalProperties: false
-      required: [deductible, _org, copay, objectId, objectType]
+      required: [deductible, _org, objectId, objectType]
       x-index: { id: objectId }
       properties:
         deductible: { $ref: '#/components/schemas/Amount' }
@@ -4502,7 +4560,7 @@ components:
       pattern: '^[A-Z]{2}$'
       maxLength: 2
       x-pattern-words: must be two capital letters
-      description: The two-letter postal code of a US state or territory.
+      description: The two-letter postal code of a US state or territory. A write cannot give a plan any other code.
       example: TX
       x-index: { type: keyword }
     Label:
@@ -4670,7 +4728,7 @@ components:
         then the copay or coinsurance. `also`: the member pays the copay, and the rest of the cost counts toward the
         deductible.
       x-index: { type: keyword }
-    PriceText: { type: string, minLength: 1, maxLength: 1000, description: The cost sharing exactly as the source words it. }
+    PriceText: { type: string, minLength: 1, maxLength: 1000, description: 'The cost sharing exactly as the source words it. A write drops a text that reads as another price than the fields beside it.' }
     CalendarDate:
       type: string
       minLength: 10
@@ -4707,7 +4765,7 @@ components:
     # == Schemas: Patches and transactions
     PlanMerge:
       type: object
-      description: A partial plan. Objects are matched by `objectId`. For a typed client, `PartialPlan` has its properties.
+      description: A partial plan. Objects are matched by `objectId`, `code`, or name. For a typed client, `PartialPlan` has its properties.
       additionalProperties: true
       example: { objectId: maple-silver, planType: PPO }
     MergePatch:
@@ -4787,12 +4845,8 @@ components:
             revision: 0
             plan:
               objectId: harbor-gold
-              objectType: plan
-              _org: example.com
               planType: HMO
-              creationDate: 12-01-2026
-              linkedPlanServices: []
-              planCostShares: { objectId: harbor-gold-costs, objectType: membercostshare, _org: example.com, deductible: 1500, copay: 25 }
+              planCostShares: { deductible: 1500, copay: 25 }
       properties:
         writes:
           type: array
@@ -4829,7 +4883,7 @@ components:
             The plan's current revision, which is its `ETag` without the quotes, or 0 for a `put` that creates it.
             For `undo`, the revision to reverse.
         plan:
-          $ref: '#/components/schemas/Plan'
+          $ref: '#/components/schemas/PlanInput'
           description: Required for `put`, and not allowed otherwise.
         patch:
           $ref: '#/components/schemas/PlanMerge'
@@ -4928,6 +4982,9 @@ components:
             required: [objectId, revision]
             properties:
               objectId: { $ref: '#/components/schemas/ObjectId' }
+              _org:
+                $ref: '#/components/schemas/Org'
+                description: The plan's organization. Only for callers who may see all organizations.
               revision: { $ref: '#/components/schemas/RevisionNumber' }
         cursor: { $ref: '#/components/schemas/NextCursor' }
     ImportLine:
@@ -4994,6 +5051,21 @@ components:
             The entity tag of the plan is this number in quotes. In an import, 0 means that the plan must not exist yet.
           example: 1511222400000000
         plan: { $ref: '#/components/schemas/Plan' }
+        marks: { $ref: '#/components/schemas/Marks' }
+    PlanInputAtRevision:
+      type: object
+      description: A line of an import that writes a plan if it still has this revision. A `PlanAtRevision` is one, too.
+      additionalProperties: false
+      required: [revision, plan]
+      properties:
+        revision:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 9007199254740991
+          description: The plan's `ETag` without the quotes, or 0 if the plan must not exist yet.
+          example: 1511222400000000
+        plan: { $ref: '#/components/schemas/PlanInput' }
         marks: { $ref: '#/components/schemas/Marks' }
     PlanDeletion:
       type: object
@@ -5394,7 +5466,7 @@ components:
         sort:
           type: string
           enum: [netPremium, premium, yearlyCost, worstCase, deductible, outOfPocketLimit, expectedYearlyCost]
-          description: Lowest first, with unknown amounts last. With drugs, an unknown `yearlyCost` ranks by the worst case instead. Ties in `yearlyCost` and `expectedYearlyCost` go to the lower worst case. Defaults to `netPremium`.
+          description: Lowest first, with unknown amounts last. With drugs, an unknown `yearlyCost` ranks by `estimatedYearlyCost`, or else by the worst case. Ties in `yearlyCost` and `expectedYearlyCost` go to the lower worst case. Defaults to `netPremium`.
         offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
         limit: { type: integer, minimum: 0, maximum: 200, description: Maximum number of items to return. Defaults to 20. }
         include: { type: array, maxItems: 6, items: { type: string, enum: [facets, careYears, previousPlans, picks, expectedCost, byIncome] }, description: '`careYears` also adds `defaultPrices`. `expectedCost` adds `expectedCareCost`, `expectedYearlyCost` and `badYearCost`, as does sorting by `expectedYearlyCost`. `byIncome` cannot be combined with `benchmark` or `credit`.' }
@@ -5870,6 +5942,7 @@ components:
         yearlyCost: { $ref: '#/components/schemas/Dollars', description: The net premiums of all `months` plus the cost of care. }
         careCostAtLeast: { $ref: '#/components/schemas/Dollars', description: 'For a household with drugs, the known part of the cost of care if `careCost` is absent.' }
         yearlyCostAtLeast: { $ref: '#/components/schemas/Dollars', description: The net premiums of all `months` plus `careCostAtLeast`. }
+        estimatedYearlyCost: { $ref: '#/components/schemas/Dollars', description: 'Takes the place of `yearlyCost` if only the cost of a drug is unknown. Such a drug counts with the price and the benefit of its `estimate`, and in full if the plan does not cover it. In whole dollars.' }
         expectedCareCost: { $ref: '#/components/schemas/ExpectedCareCost' }
         expectedYearlyCost: { $ref: '#/components/schemas/ExpectedYearlyCost' }
         badYearCost: { $ref: '#/components/schemas/BadYearCost' }
@@ -6501,7 +6574,7 @@ components:
       maximum: 9007199254740991
       description: >-
         The stored revision that this one replaced, or 0. A creation may name a recent deletion. Only with
-        `hasLinks=true`, and absent if version 1.1.0 or earlier recorded the revision.
+        `hasLinks=true`, and absent if the revision was recorded without it.
     RevisionCopyOf:
       type: integer
       format: int64
@@ -6518,17 +6591,20 @@ components:
         pattern: '^[a-z][a-z-]{0,31}$'
         x-pattern-words: must be up to 32 lowercase letters and hyphens, starting with a letter
       description: >-
-        Labels that a client stores with a revision, and reads with `hasLinks=true`. `planbase import` uses `clean` for
-        a plan that retains no edits, and `undeclared-market` for one whose market had no declaration.
+        Labels that a client stores with a revision, and reads with `hasLinks=true`. `planbase import` and
+        `planbase sync` use `imported` for a change that comes from a table or from JSON, `edited` instead if that file
+        names a revision, `clean` for a plan that retains no edits, `adopted` if a sync's file has taken over some of a
+        plan's edits, and `undeclared-market` for one whose market had no declaration.
       example: [reviewed]
     # == Schemas: The pipeline and the change feed
     Consumers:
       type: object
-      description: Empty until a relay has counted them.
+      description: '`search` and `observedAt` are absent until a relay has counted the search consumers.'
       additionalProperties: false
       properties:
         search: { type: integer, format: int64, minimum: 0, description: The number of search consumers. }
         observedAt: { type: string, format: date-time, description: When they were counted. }
+        historySeenAt: { type: string, format: date-time, description: 'When a history consumer last reported that it is running, as each does every five seconds. Absent until the first report.' }
     Pipeline:
       type: object
       additionalProperties: false
@@ -6818,6 +6894,9 @@ components:
                 required: [objectId, revision, reason]
                 properties:
                   objectId: { $ref: '#/components/schemas/ObjectId' }
+                  _org:
+                    $ref: '#/components/schemas/Org'
+                    description: The plan's organization. Absent if the store no longer knows the plan.
                   revision: { $ref: '#/components/schemas/RevisionNumber' }
                   reason: { type: string }
     Backlog:
@@ -6868,6 +6947,9 @@ components:
           enum: [kept, redriving]
           description: '`kept` in lists; `redriving` in the response to a redrive, which removes the dead letter.'
         objectId: { $ref: '#/components/schemas/ObjectId' }
+        _org:
+          $ref: '#/components/schemas/Org'
+          description: The plan's organization. Absent if the store no longer knows the plan.
         revision: { $ref: '#/components/schemas/RevisionNumber' }
     DeadLetter:
       type: object
@@ -6886,6 +6968,9 @@ components:
           enum: [kept, redriving]
           description: '`kept` in lists; `redriving` in the response to a redrive, which removes the dead letter.'
         objectId: { $ref: '#/components/schemas/ObjectId' }
+        _org:
+          $ref: '#/components/schemas/Org'
+          description: The plan's organization. Absent if the store no longer knows the plan.
         revision: { $ref: '#/components/schemas/RevisionNumber' }
         message: { $ref: '#/components/schemas/DeadMessage' }
     DeadMessage:
@@ -6915,14 +7000,18 @@ components:
         store. Without `plan`, it refers to the revision alone.
       required: [revision, trace]
       properties:
-        plan: { $ref: '#/components/schemas/ObjectId' }
+        plan:
+          type: string
+          maxLength: 145
+          pattern: '^(?!\.{1,2}$)[^\u0000-\u001F\u007F\uD800-\uDFFF\uFFFD]+(?:\u001F[0-9a-f]{16})?$'
+          x-pattern-words: must be the key of a plan
+          description: The plan's key. That is its `objectId`, with a suffix if another organization had that first.
         revision:
           type: string
           pattern: '^[0-9]{1,16}$'
           description: The revision of the change; `0` if it refers to no particular one.
         trace: { type: string, description: The W3C `traceparent` of the request that made the change. }
         waits: { type: boolean, description: Whether a client is waiting for the change to become searchable. }
-        cell: { type: string, description: 'Never set, and ignored. Kept for compatibility.' }
     AnnouncementBatch:
       type: object
       description: Several announcements in one message. Each succeeds or fails on its own.
@@ -7014,10 +7103,7 @@ components:
           example: eyJvcGFxdWUiOnRydWV9
         allRelations:
           type: boolean
-          description: >-
-            Whether objects of every relation can be hits and count in aggregations, including relations that later
-            versions add. Defaults to false: benefits are then hits only if the query asks for them by relation, by ID,
-            or by a field that only they have.
+          description: Has no effect, because every search covers the objects of all relations.
         closeCursor:
           type: boolean
           description: >-
@@ -7064,7 +7150,7 @@ components:
       example: 2
     MatchClause:
       type: object
-      description: Matches a text field by its words, or any other field by its value.
+      description: Matches a text field by its words, or any other field by its value. It ignores the case of A to Z, except in IDs and with `.keyword`.
       additionalProperties: false
       minProperties: 1
       maxProperties: 1
@@ -8551,7 +8637,7 @@ components:
       pattern: '^(true|false)?$'
       x-pattern-words: must be true or false
     CustomWords:
-      # Not a boolean, so that the list's parameters still fit the types of programs for 1.5.0.
+      # A text, not a boolean: typed clients send `'true'`.
       type: string
       pattern: '^(true|false)$'
       x-pattern-words: must be true or false
@@ -8717,7 +8803,8 @@ components:
         to: { type: number, format: double }
         docCount: { type: integer, format: int64, minimum: 0 }
         aggregations: { $ref: '#/components/schemas/SearchBuckets' }
-    # Types for clients. Operations keep their looser schemas, so that programs written for those still compile.
+    # Types for clients. The operations' own schemas are open: a hit has the fields that were selected, and a patch is
+    # judged by the plan that results, so that the error can name a remedy.
     HitSource:
       type: object
       description: The type of a hit's `source`. A hit has only the fields of its relation that `_source` selects.
@@ -8763,11 +8850,130 @@ components:
         isExcludedFromOutOfPocketLimit: { type: boolean }
         exclusions: { type: string }
         notes: { type: string }
+    PlanInput:
+      type: object
+      description: >-
+        A plan as you write it. A `Plan` that you have read is valid here, too. Planbase supplies what you leave out of
+        `_org`, `objectType`, the IDs of children, `creationDate`, and an empty `linkedPlanServices`. A stored plan keeps
+        its `creationDate`. A child keeps its ID if it has the same `code`, or else the same name. A new child's ID begins
+        with its parent's, as in `gold:costs` and `gold:primary-care`. `Plan` describes the properties.
+      additionalProperties: false
+      required: [objectId, planType, planCostShares]
+      x-unknown-property-words: put your own properties in "custom"
+      x-index-input: { of: Plan }
+      properties:
+        planCostShares: { $ref: '#/components/schemas/MemberCostShareInput' }
+        linkedPlanServices: { type: array, maxItems: 1000, items: { $ref: '#/components/schemas/PlanServiceInput' } }
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: plan }
+        planType: { type: string, minLength: 1, maxLength: 64, pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]+$', x-pattern-words: 'must not contain control characters or unpaired surrogates' }
+        creationDate: { $ref: '#/components/schemas/CalendarDate' }
+        planName: { type: string, minLength: 1, maxLength: 1000, pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$', x-pattern-words: 'must not contain control characters or unpaired surrogates' }
+        issuer: { type: string, minLength: 1, maxLength: 255, pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$', x-pattern-words: 'must not contain control characters or unpaired surrogates' }
+        planYear: { type: integer, minimum: 1900, maximum: 2999 }
+        validFrom: { $ref: '#/components/schemas/Day' }
+        validTo: { $ref: '#/components/schemas/Day' }
+        state: { $ref: '#/components/schemas/State' }
+        market: { $ref: '#/components/schemas/Label' }
+        metalLevel: { $ref: '#/components/schemas/Label' }
+        documents: { $ref: '#/components/schemas/Documents' }
+        attributes: { $ref: '#/components/schemas/Attributes' }
+        premiums: { type: array, maxItems: 500, items: { $ref: '#/components/schemas/Premium' } }
+        ehbShare: { type: number, format: double, minimum: 0, maximum: 1 }
+        offeredTo: { type: string, enum: [adults, children] }
+        birthCost: { $ref: '#/components/schemas/Amount' }
+        diabetesCost: { $ref: '#/components/schemas/Amount' }
+        fractureCost: { $ref: '#/components/schemas/Amount' }
+        benefits: { type: array, maxItems: 1000, items: { $ref: '#/components/schemas/BenefitInput' } }
+        custom: { $ref: '#/components/schemas/Custom' }
+    PlanServiceInput:
+      type: object
+      description: A `PlanService` as you write it.
+      additionalProperties: false
+      required: [linkedService, planserviceCostShares]
+      x-unknown-property-words: put your own properties in "custom"
+      x-index-input: { of: PlanService }
+      properties:
+        linkedService: { $ref: '#/components/schemas/ServiceInput' }
+        planserviceCostShares: { $ref: '#/components/schemas/MemberCostShareInput' }
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: planservice }
+        custom: { $ref: '#/components/schemas/Custom' }
+    ServiceInput:
+      type: object
+      description: A `Service` as you write it.
+      additionalProperties: false
+      required: [name]
+      x-index-input: { of: Service }
+      properties:
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: service }
+        name: { type: string, minLength: 1, maxLength: 1000, pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$', x-pattern-words: 'must not contain control characters or unpaired surrogates' }
+    MemberCostShareInput:
+      type: object
+      description: A `MemberCostShare` as you write it.
+      additionalProperties: false
+      required: [deductible]
+      x-index-input: { of: MemberCostShare }
+      properties:
+        deductible: { $ref: '#/components/schemas/Amount' }
+        copay: { $ref: '#/components/schemas/Amount' }
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: membercostshare }
+        familyDeductible: { $ref: '#/components/schemas/Amount' }
+        drugDeductible: { $ref: '#/components/schemas/Amount' }
+        familyDrugDeductible: { $ref: '#/components/schemas/Amount' }
+        outOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/Amount' }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/Amount' }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/Amount' }
+        otherTiers: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/PlanTier' } }
+    BenefitInput:
+      type: object
+      description: A `Benefit` as you write it.
+      additionalProperties: false
+      required: [name, covered]
+      x-unknown-property-words: put your own properties in "custom"
+      x-index-input: { of: Benefit }
+      properties:
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: benefit }
+        code: { type: string, maxLength: 64, pattern: '^[a-z0-9][a-z0-9-]*$', x-pattern-words: 'must contain only lowercase letters, digits, and hyphens' }
+        name: { type: string, minLength: 1, maxLength: 1000, pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$', x-pattern-words: 'must not contain control characters or unpaired surrogates' }
+        covered: { type: boolean }
+        copay: { $ref: '#/components/schemas/Amount' }
+        coinsurance: { $ref: '#/components/schemas/Coinsurance' }
+        per: { $ref: '#/components/schemas/Per' }
+        deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
+        text: { $ref: '#/components/schemas/PriceText' }
+        otherTiers: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/BenefitTier' } }
+        limit:
+          type: object
+          additionalProperties: false
+          required: [quantity, unit, period]
+          properties:
+            quantity: { type: number, format: double, minimum: 0 }
+            unit: { type: string, minLength: 1, maxLength: 64 }
+            period: { type: string, minLength: 1, maxLength: 64 }
+        freeVisits: { type: integer, minimum: 1, maximum: 1000 }
+        copayVisits: { type: integer, minimum: 1, maximum: 1000 }
+        maxCopayDays: { type: integer, minimum: 1, maximum: 1000 }
+        maxCoinsurance: { type: number, format: double, minimum: 0, maximum: 1000000 }
+        isExcludedFromOutOfPocketLimit: { type: boolean }
+        exclusions: { type: string, maxLength: 20000 }
+        notes: { type: string, maxLength: 20000 }
+        custom: { $ref: '#/components/schemas/Custom' }
     PartialPlan:
       type: object
       description: >-
-        The type of a `patchPlan` body that is sent as `application/json`. An object that the plan does not have yet must
-        be complete.
+        The type of a `patchPlan` body that is sent as `application/json`. An object that the plan does not have yet needs
+        what it needs in `PlanInput`.
       additionalProperties: false
       x-index-form: partial
       properties:
@@ -8794,7 +9000,6 @@ components:
           maxItems: 1000
           items:
             type: object
-            required: [objectId]
             additionalProperties: false
             properties:
               linkedService:
@@ -8853,7 +9058,6 @@ components:
           maxItems: 1000
           items:
             type: object
-            required: [objectId]
             additionalProperties: false
             properties:
               _org: { $ref: '#/components/schemas/Org' }
@@ -8895,7 +9099,7 @@ components:
           additionalProperties: false
           properties:
             deductible: { type: number, format: double, minimum: 0 }
-            copay: { type: number, format: double, minimum: 0 }
+            copay: { type: [number, 'null'], format: double, minimum: 0 }
             _org: { type: string }
             objectId: { type: string }
             objectType: { type: string, const: membercostshare }
@@ -8953,6 +9157,10 @@ components:
         detail: { type: string, description: 'What went wrong, and what to do about it.' }
         instance: { type: string, format: uri-reference, description: 'The request ID, as `urn:planbase:trace:ID`. Include it when you report a problem; the logs record the ID as `trace`.' }
         owner: { $ref: '#/components/schemas/ObjectId' }
+        orgs:
+          type: array
+          description: Up to 20 organizations to choose from, if an ID is ambiguous.
+          items: { $ref: '#/components/schemas/Org' }
         counties:
           type: array
           description: The counties to choose from, if the place in a quote is ambiguous.
@@ -8981,7 +9189,7 @@ components:
           'urn:planbase:problem:body-timeout', 'urn:planbase:problem:stalled',
           'urn:planbase:problem:already-exists', 'urn:planbase:problem:object-owned',
           'urn:planbase:problem:rebuild-running', 'urn:planbase:problem:patch-test-failed',
-          'urn:planbase:problem:undo-conflict',
+          'urn:planbase:problem:undo-conflict', 'urn:planbase:problem:ambiguous-id',
           'urn:planbase:problem:too-old', 'urn:planbase:problem:cursor-expired',
           'urn:planbase:problem:precondition-failed', 'urn:planbase:problem:body-too-large',
           'urn:planbase:problem:too-many-plans', 'urn:planbase:problem:head-too-large',
@@ -9072,6 +9280,10 @@ x-problems:
     status: 409
     title: objectId already in use
     detail: Give the objects in `errors` different objectIds, for example by prefixing them with the plan's ID.
+  ambiguous-id:
+    status: 409
+    title: Several organizations have this ID
+    detail: Name the organization that you mean in the header `Organization`.
   rebuild-running:
     status: 409
     title: Rebuild already running
