@@ -1,5 +1,5 @@
 # Keeps a published site current, on GitHub Pages. Copy it to .github/workflows/ in the repository that holds the site.
-# docs/site/update.md has the settings that it needs. It has not run on GitHub yet.
+# quotes/docs/site/update.md has the settings that it needs. It has not run on GitHub yet.
 name: Update the site
 
 on:

@@ -1,4 +1,4 @@
-/** Reads the file with which an operator makes the plan finder their own: docs/site/finder.md. */
+/** Reads the file with which an operator makes the plan finder their own: quotes/docs/site/finder.md. */
 import { readFile } from 'node:fs/promises';
 import { dirname, extname, resolve } from 'node:path';
 import { toReason } from '../lib/error-reason.ts';

@@ -1,4 +1,4 @@
-/** Follows docs/develop/yearly-update.md for a made-up 2028, in the real tables. */
+/** Follows quotes/docs/develop/yearly-update.md for a made-up 2028, in the real tables. */
 import { afterEach, expect, test } from 'bun:test';
 import { ownCurves } from '../../files/checks/age-curve.ts';
 import { checkPlan } from '../../files/checks/check-plan.ts';

@@ -46,17 +46,20 @@ async function listPlans(): Promise<Plan[]> {
   return lines.map((line) => JSON.parse(line));
 }
 
-test.each(listPages('docs/insurance/api.md'))('the commands of %s print what it shows', async (_, page) => {
-  const ownToken = await token({ org: customer.org });
-  const read = (text: string) =>
-    readExamples(
-      text
-        .replaceAll('http://127.0.0.1:17480', customer.url)
-        .replaceAll('example.com', customer.org)
-        .replaceAll('$(./dev token)', ownToken),
-    );
-  expectNoStaleEdit(page, await expectShownOutput(listExamples(page, read), process.env));
-});
+test.each(listPages('quotes/docs/insurance/api.md'))(
+  'the commands of %s print what it shows',
+  async (_, page) => {
+    const ownToken = await token({ org: customer.org });
+    const read = (text: string) =>
+      readExamples(
+        text
+          .replaceAll('http://127.0.0.1:17480', customer.url)
+          .replaceAll('example.com', customer.org)
+          .replaceAll('$(./dev token)', ownToken),
+      );
+    expectNoStaleEdit(page, await expectShownOutput(listExamples(page, read), process.env));
+  },
+);
 
 test('the Python quickstart finds its plan by the patched deductible, and leaves no plan behind', async () => {
   const before = await listPlans();

@@ -47,7 +47,7 @@ export const publish = defineCommand(
       'page-only': { text: 'Only rewrite the web app and its --site configuration.' },
       site: {
         value: 'FILE',
-        text: "JSON file with the web app's name, logo, color, contact and views, which later runs keep. See docs/site/finder.md.",
+        text: "JSON file with the web app's name, logo, color, contact and views, which later runs keep. See quotes/docs/site/finder.md.",
       },
       org: {
         value: 'ORG',

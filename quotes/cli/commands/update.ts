@@ -22,7 +22,7 @@ export const update = defineCommand(
       "It adds next year once CMS has the files and this version knows that year's law, keeps last year for renewals, " +
       'and drops older years. A market that cannot be read, or would get worse, stays as it is, so the folder is always ' +
       'safe to upload. Addresses are not remembered; in them, {year} stands for the plan year. The default URLs have ' +
-      'not been tested. See docs/site/update.md.',
+      'not been tested. See quotes/docs/site/update.md.',
     operands: [['<folder>', 'A folder that fetch --publish has written.']],
     options: {
       ...comparisonOptions,

@@ -1,4 +1,4 @@
-/** The figures of the expected cost. docs/rules/expected-cost.md explains them. */
+/** The figures of the expected cost. quotes/docs/rules/expected-cost.md explains them. */
 import { type Dated, findInForceOrFirst } from '../../../src/plan/dated.ts';
 import type { tableServices } from './services.ts';
 
