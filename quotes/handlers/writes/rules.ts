@@ -1,3 +1,4 @@
+import { patchRates } from '../../../src/handlers/patch/patch-rates.ts';
 import type { WriteRules } from '../../../src/handlers/seam.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { dropOutdatedTexts } from '../../../src/plan/care/outdated-texts.ts';
@@ -9,7 +10,6 @@ import type { Store } from '../../../src/store/connection.ts';
 import { readDeclaration } from '../../../src/store/markets.ts';
 import { mayRead } from '../../../src/store/reads.ts';
 import type { OptionalPlans } from '../../../src/store/transaction.ts';
-import { patchRates } from './patch-rates.ts';
 
 export const writeRules: WriteRules = {
   patchRates,
