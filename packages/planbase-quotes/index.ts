@@ -1,1 +1,0 @@
-export * from '../../quotes/published/open-markets.ts';
