@@ -56,7 +56,7 @@ export async function read(api: Api, path: string, request?: Request): Promise<A
 /** Reads all pages of a list, which is empty if it does not exist. */
 export async function readList<Item>(api: Api, path: string): Promise<Item[]> {
   const items: Item[] = [];
-  for (let next: string | undefined = path; next !== undefined; ) {
+  for (let next: string | undefined = path; next !== undefined;) {
     const page: Answer | undefined = await read(api, next);
     if (page === undefined) break;
     // All pages in the contract have `items`.

@@ -46,7 +46,7 @@ export async function* writeSteps(
       waitingLength += sent.unit.length;
     }
   }
-  for (let before = 0; waiting.size !== before; ) {
+  for (let before = 0; waiting.size !== before;) {
     before = waiting.size;
     for (const sent of waiting) {
       if (!listOwners(sent).every((owner) => written.has(owner))) continue;

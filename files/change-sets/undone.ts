@@ -157,7 +157,7 @@ async function readRemains(send: Send, { id, org, writeCount }: Listed): Promise
 
 async function listUndos(send: Send, from: string): Promise<ChangeSet[]> {
   const found = new Map<string, ChangeSet>();
-  for (let to: string | undefined; ; ) {
+  for (let to: string | undefined; ;) {
     const { items, isComplete } = await listChangeSets(send, { from, to, isUndo: 'true' });
     // A long-running change set can appear on several pages, so continue from the last one that is new.
     const last = items.findLast((set) => !found.has(toKey(toListed(set))));

@@ -51,7 +51,7 @@ function waitUntilSearchable(plans: readonly Written[]): void {
 export function removePlans({ run }: Base): void {
   if (keepsPlans) return;
   const own: Manifest['items'] = [];
-  for (let path: string | undefined = '/v1/manifest'; path !== undefined; ) {
+  for (let path: string | undefined = '/v1/manifest'; path !== undefined;) {
     const response = send('GET', path, { name: 'manifest', expected: [200] });
     const page: Manifest | undefined = readJson(response);
     if (page === undefined)

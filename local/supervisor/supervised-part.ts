@@ -120,7 +120,7 @@ export class SupervisedPart {
     const isUnrecoverable = () => this.#consecutiveCrashes >= maxConsecutiveCrashes;
     await this.#until(() => this.#state !== 'waiting');
     const isSettled = () => this.#state === 'ready' || stopped() || isUnrecoverable();
-    for (let leftMs = readyWithinMs; leftMs > 0 && !isSettled(); ) {
+    for (let leftMs = readyWithinMs; leftMs > 0 && !isSettled();) {
       await this.#until(isSettled, AbortSignal.timeout(Math.ceil(leftMs)));
       leftMs = this.#progressMs + readyWithinMs - performance.now();
     }

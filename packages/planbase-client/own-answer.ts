@@ -54,7 +54,7 @@ export class ImportResults {
 
   /** @param lines the body of the request. Each line that is not blank gets a result */
   constructor(lines: Uint8Array) {
-    for (let start = 0; start < lines.length; ) {
+    for (let start = 0; start < lines.length;) {
       const end = lines.indexOf(0x0a, start) + 1 || lines.length;
       if (this.#decoder.decode(lines.subarray(start, end)).trim() !== '') this.#missing++;
       start = end;

@@ -25,7 +25,7 @@ export async function* readPages<Path extends PagedPath>(
   if (Array.isArray(objectId) && objectId.length === 0) return;
   // The compiler cannot match a path that is a type parameter with its operation.
   const get = http.GET as (path: string, init: object) => Promise<Result<Page<Path>>>;
-  for (let next = {}; ; ) {
+  for (let next = {}; ;) {
     const page = await take(get(path, { params: { query: { ...query, ...next } } }));
     yield page;
     if (page.cursor === undefined) return;

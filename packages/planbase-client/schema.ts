@@ -31,7 +31,7 @@ export class Schema {
 
   /** Yields the stored plans that would not fit these schemas. Stores nothing. */
   async *check(schemas: CustomSchemas, settings?: Settings): AsyncGenerator<Misfit, void> {
-    for (let from = {}; ; ) {
+    for (let from = {}; ;) {
       const params = { query: { isDryRun: true, ...from } };
       const page = await take(this.#http.PUT(path, { ...pickOptions(settings), params, body: schemas }));
       yield* page?.items ?? [];

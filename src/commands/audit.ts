@@ -53,7 +53,7 @@ async function run(
   signal: AbortSignal,
 ): Promise<number> {
   let failedBefore: number | undefined;
-  for (let before = Number.POSITIVE_INFINITY; ; ) {
+  for (let before = Number.POSITIVE_INFINITY; ;) {
     const repair = new Repair(await readHorizon(deps.store));
     const { index, counts } = await compareOnce(deps, options.index, {
       history: options.history,

@@ -80,7 +80,7 @@ function readWork(operands: readonly string[], { all, json, queue }: Values<type
 }
 
 async function list(store: Store, queue: string | undefined, json: boolean): Promise<boolean> {
-  for (let after = '0'; ; ) {
+  for (let after = '0'; ;) {
     const letters = await listDeadLetters(store, queue, after, pageLetters);
     // The heading goes to standard error, so that other programs get only one dead letter per line.
     if (after === '0' && !json) console.error(letters.length > 0 ? headings : 'There are no dead letters.');

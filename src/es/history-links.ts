@@ -12,7 +12,7 @@ type SearchRequest = NonNullable<Parameters<Search['search']>[0]>;
 
 /** Yields pages of hits, the highest revision first. */
 async function* readPages(search: Search, request: SearchRequest & { readonly size: number }) {
-  for (let before: number | undefined; ; ) {
+  for (let before: number | undefined; ;) {
     const { hits } = await mapSearchErrors(
       search.search<HistorySummary>({
         ...request,

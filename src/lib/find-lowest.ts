@@ -11,7 +11,7 @@ export function findLowest<Value>(
     const key = toKey(value);
     if (key > (lowest[count - 1]?.key ?? Infinity)) continue;
     let low = 0;
-    for (let high = lowest.length; low < high; ) {
+    for (let high = lowest.length; low < high;) {
       const middle = (low + high) >>> 1;
       const other = lowest[middle];
       if (other !== undefined && (key - other.key || breakTie(value, other.value)) < 0) high = middle;

@@ -27,7 +27,7 @@ export interface Stall {
  * one is abandoned, and a failure throws `ShutdownError`.
  */
 export async function retry<T>(stall: Stall, signal: AbortSignal, step: () => Promise<T>): Promise<T> {
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     try {
       const result = await (failures === 0 ? step() : rejectOnAbort(signal, step()));
       stall.end();

@@ -5,8 +5,7 @@ import type { Check, Fault } from './generated/validators.js';
 
 /** Why a body is refused: it is not JSON, or its schema rejects it. */
 export type Refusal =
-  | { readonly malformed: string }
-  | { readonly detail: string; readonly faults: readonly Fault[] };
+  { readonly malformed: string } | { readonly detail: string; readonly faults: readonly Fault[] };
 
 /**
  * Parses a JSON body, and validates it with `check`. Returns its value, or why it is refused.

@@ -125,7 +125,7 @@ export async function redriveDeadLetters(store: Store, queue: string | undefined
   // Letters that are stored meanwhile are not redriven, since the index may reject the same plans again and again.
   const upTo = Number(await mapRedisErrors(store.redis.hget(store.names.state, 'number')));
   let redriven = 0;
-  for (let after = '0'; ; ) {
+  for (let after = '0'; ;) {
     const letters = await listDeadLetters(store, queue, after, redrivesAtOnce);
     const old = letters.filter(({ number }) => Number(number) <= upTo);
     const results = await mapRedisErrors(

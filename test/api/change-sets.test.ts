@@ -52,7 +52,7 @@ test.each([
   ['to=0001-01-01T00:00:00.5Z', []],
 ])('pages the revisions of all plans by filter %#', async (query, plans) => {
   const found = [];
-  for (let next = `/v1/revisions?limit=2&${query}`; next !== undefined; ) {
+  for (let next = `/v1/revisions?limit=2&${query}`; next !== undefined;) {
     const { items, headers } = await list(next);
     found.push(...items.map(({ objectId }) => objectId));
     next = /<(.*)>/.exec(headers.get('link'))?.[1];

@@ -60,7 +60,7 @@ async function readRest(lines: AsyncIterable<string>) {
 /** Continues an export until it is complete, like a client. */
 async function continueAfter(mark: Mark | undefined): Promise<string[]> {
   const found: string[] = [];
-  for (let next = mark; next?.complete !== true; ) {
+  for (let next = mark; next?.complete !== true;) {
     const rest = await readRest(readLines(await get(`?hasMarks=true&from=${next?.token}`)));
     found.push(...rest.plans);
     next = rest.mark;

@@ -36,7 +36,7 @@ test('all pages together have every change once', async () => {
   const since = await head();
   const newest = await write(5);
   const found: number[] = [];
-  for (let path = `/v1/changes?since=${since}&limit=7`; ; ) {
+  for (let path = `/v1/changes?since=${since}&limit=7`; ;) {
     const { items, next, position } = await page(there.url, path);
     found.push(...items.map(({ revision }) => revision));
     expect(items.length).toBeLessThanOrEqual(7);

@@ -184,7 +184,7 @@ test.each(['premium', 'yearWithDiabetes', 'yearAtMost'])(
     const query = `county=${whole}&age=40&sort=${sort}&include=total&facets=planYear`;
     const { items } = await list(query);
     const paged = [];
-    for (let cursor = ''; cursor !== undefined; ) {
+    for (let cursor = ''; cursor !== undefined;) {
       const page = await list(`${query}&limit=1${cursor && `&cursor=${cursor}`}`);
       expect(page).toMatchObject({ total: 3, facets: { planYear: [{ value: '2026', count: 3 }] } });
       paged.push(...page.items);

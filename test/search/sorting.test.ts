@@ -64,7 +64,7 @@ test('a list by name goes on after the longest names', async () => {
     own.headers,
   );
   const found = [];
-  for (let cursor = ''; cursor !== undefined; ) {
+  for (let cursor = ''; cursor !== undefined;) {
     const path = `/v1/plans?sort=planName&limit=1${cursor && `&cursor=${cursor}`}`;
     const page = await (await call('GET', path, { headers: own.headers })).json();
     found.push(page.items[0].planName);

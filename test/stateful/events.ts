@@ -166,7 +166,7 @@ async function acceptLosses(store: DamagedStore, forEach: ForEach) {
 
 async function readLinks(org: Org) {
   const links = new Map();
-  for (let next = ''; next !== undefined; ) {
+  for (let next = ''; next !== undefined;) {
     const response = await org.send('GET', `/v1/revisions?hasLinks=true&limit=100${next}`, undefined, {
       'change-token': `${org.head}`,
     });

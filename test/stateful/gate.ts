@@ -28,7 +28,7 @@ export class Gate {
 
   /** An interrupted import may still have a transaction on its way. The model must not read the store before that. */
   async untilQuiet(): Promise<void> {
-    for (let isQuiet = false; !isQuiet; ) {
+    for (let isQuiet = false; !isQuiet;) {
       const wasIdle = this.#server.pendingRequests === 0;
       const countBefore = this.#requestCount;
       await Bun.sleep(100);

@@ -53,7 +53,7 @@ test('the drift check finds the plans of the given checksum buckets', async () =
   }
   const readAll = async (buckets?: readonly number[]) => {
     const found: PlanState[] = [];
-    for (let after = '0'; ; ) {
+    for (let after = '0'; ;) {
       const page = await readLiving(store, after, await readHead(store), buckets);
       if (page === undefined) return found;
       found.push(...page.plans);

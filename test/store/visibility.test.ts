@@ -50,7 +50,7 @@ async function readAll(caller: Caller, since = 0): Promise<Changes[]> {
 async function exportAll(caller: Caller): Promise<(readonly string[])[]> {
   const head = await readHead(store);
   const pages: (readonly string[])[] = [];
-  for (let after = '0'; ; ) {
+  for (let after = '0'; ;) {
     const page = await readPage(store, caller, { after, upTo: head }, 5_000);
     if (page === undefined) return pages;
     pages.push(page.plans.map(({ body }) => body));

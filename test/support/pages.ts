@@ -9,7 +9,7 @@ export async function walk<Item>(
 ): Promise<Item[]> {
   const items: Item[] = [];
   const read = (page: string) => whenVisible(() => call('GET', page, { headers, base }));
-  for (let next: string | undefined = path; next !== undefined; ) {
+  for (let next: string | undefined = path; next !== undefined;) {
     const response: Response = await read(next);
     if (response.status !== 200) throw new Error(`${next} returned ${response.status}`);
     // All pages in the contract have `items`.

@@ -33,7 +33,7 @@ export class RawConnection {
     await this.closed;
     const answer = Buffer.concat(this.#received);
     const parts: Buffer[] = [];
-    for (let at = answer.indexOf('\r\n\r\n') + 4; ; ) {
+    for (let at = answer.indexOf('\r\n\r\n') + 4; ;) {
       const from = answer.indexOf('\r\n', at) + 2;
       const length = Number.parseInt(answer.subarray(at, from).toString(), 16);
       if (from === 1 || !(length > 0)) return Buffer.concat(parts).toString();

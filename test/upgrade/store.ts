@@ -53,11 +53,7 @@ interface RecordedDocument {
 
 /** A line of a recorded store. The first one is the origin. */
 export type Line =
-  | Origin
-  | { readonly change: Change }
-  | Key
-  | RecordedIndex
-  | { readonly document: RecordedDocument };
+  Origin | { readonly change: Change } | Key | RecordedIndex | { readonly document: RecordedDocument };
 
 /** A recorded store. */
 interface Recording extends Origin {

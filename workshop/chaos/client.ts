@@ -110,7 +110,7 @@ export class Client {
     // The signal ends a pause.
     const pause = (ms: number) => sleep(Math.max(ms, 0), undefined, { signal }).catch(() => {});
     await pause(this.#random.integer(0, this.everyMs));
-    for (let dueMs = performance.now(); !signal.aborted; ) {
+    for (let dueMs = performance.now(); !signal.aborted;) {
       for (const step of nextSteps(this.#random, this.#data)) {
         const bytes = await this.#write(step);
         const pauseMs = Math.max(this.everyMs, (bytes / bytesPerS) * 1_000);

@@ -120,7 +120,7 @@ export class TopologyReconciler {
   async run(signal: AbortSignal): Promise<void> {
     const { topologyCheckMs, logger } = this.#deps;
     const pauseMs = Math.min(minPauseMs, topologyCheckMs);
-    for (let failures = 0; ; ) {
+    for (let failures = 0; ;) {
       await delay(failures === 0 ? pauseMs : Math.max(backoffMs(failures), pauseMs), signal);
       if (failures === 0)
         await Promise.race([this.#checkRequested.promise, delay(topologyCheckMs - pauseMs, signal)]);

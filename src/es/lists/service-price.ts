@@ -36,7 +36,7 @@ export async function readServicePrices(
 ): Promise<ReadonlyMap<Listed, ServicePrice>> {
   const prices = new Map<Listed, ServicePrice>();
   // A request finds one price for each ID. So plans of several organizations with the same ID need a request each.
-  for (let sameIds = [...Map.groupBy(plans, ({ objectId }) => objectId).values()]; sameIds.length > 0; ) {
+  for (let sameIds = [...Map.groupBy(plans, ({ objectId }) => objectId).values()]; sameIds.length > 0;) {
     const distinct = sameIds.flatMap((each) => each.slice(0, 1));
     const found = await readByPlanId(search, filter, isDescending, distinct, bounds);
     for (const plan of distinct) prices.set(plan, found.get(plan.objectId) ?? {});

@@ -89,7 +89,7 @@ function readToken(rest: string, position: number): Token {
 /** @throws {QuerySyntaxError} */
 export function parseQuery(query: string, operator: 'or' | 'and'): Syntax {
   const tokens: Token[] = [];
-  for (let rest = query.trimStart(); rest !== ''; ) {
+  for (let rest = query.trimStart(); rest !== '';) {
     const token = readToken(rest, query.length - rest.length);
     tokens.push(token);
     rest = rest.slice(token.text.length).trimStart();

@@ -47,7 +47,7 @@ export async function* comparePlansAgain(
   reader: IndexReader,
   plans: readonly string[],
 ): AsyncGenerator<RecheckResult<string>> {
-  for (let from = 0; from < plans.length; ) {
+  for (let from = 0; from < plans.length;) {
     const states = await readPlanStates(store, plans.slice(from));
     yield* await comparePlans(store, reader, states);
     from += states.length;

@@ -126,7 +126,7 @@ async function* flagPlans(
 ): AsyncGenerator<string> {
   const head = await readHead(store);
   const total = await countPlans(store);
-  for (let after = '0', done = 0; ; ) {
+  for (let after = '0', done = 0; ;) {
     const page = await readLiving(store, after, head, buckets);
     if (page === undefined) break;
     after = page.reached;
@@ -163,7 +163,7 @@ async function* flagOrphans({ reader, progress }: Run): AsyncGenerator<Flagged> 
 async function* flagRevisions({ store, reader, counts, progress }: Run): AsyncGenerator<DueRevision> {
   const head = await readHead(store);
   const total = await countChanges(store);
-  for (let after = '0', done = 0; ; ) {
+  for (let after = '0', done = 0; ;) {
     const page = await readKept(store, after, head);
     if (page === undefined) break;
     after = page.reached;

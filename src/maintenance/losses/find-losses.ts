@@ -119,7 +119,7 @@ async function readDocument({ store, search }: Engines, plan: string, revision: 
 /** Adds the revisions that lead to the stored one, and that searches of the history do not find yet. */
 async function withNewest(recorded: readonly HistorySummary[], stored: number, read: Read) {
   const revisions = new Map(recorded.map((each) => [each.revision, each]));
-  for (let next = stored; next > 0 && !revisions.has(next); ) {
+  for (let next = stored; next > 0 && !revisions.has(next);) {
     const found = await read(next);
     if (found === undefined) break;
     const { body: _, ...summary } = found;

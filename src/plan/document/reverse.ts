@@ -6,8 +6,7 @@ import { escapeStep } from './tree.ts';
 
 /** The plan after a change is undone, or why later changes prevent the undo. */
 export type Reversed =
-  | { readonly plan: Plan | undefined }
-  | { readonly reason: string; readonly conflicts?: readonly Conflict[] };
+  { readonly plan: Plan | undefined } | { readonly reason: string; readonly conflicts?: readonly Conflict[] };
 
 export const obstacles = {
   edited: 'The plan has been edited since it was created. Undo those edits first, or delete it.',

@@ -55,7 +55,7 @@ export async function readRecent(
   const left = { run: runBytes, plans: plansBytes, entries: maxEntries };
   const head = await redis.hget(names.state, 'head');
   let position: number | undefined;
-  for (let from = '+'; left.entries > 0 && (left.run > 0 || left.plans > 0); ) {
+  for (let from = '+'; left.entries > 0 && (left.run > 0 || left.plans > 0);) {
     const entries = await redis.xrevrange(names.changes, from, '-', 'COUNT', pageEntries);
     const { readable: found, unreadable: broken } = parsePrefix(entries);
     const page = withinBytes(found, pageBytes);

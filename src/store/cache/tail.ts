@@ -158,7 +158,7 @@ export class Tail {
     const runs = toRuns(readable);
     // A full page may end in the middle of a transaction, so leave its last run for the next read.
     if (readable.length === pageEntries && runs.length > 1) runs.pop();
-    for (let rest: readonly Run[] = runs; rest.length > 0; ) {
+    for (let rest: readonly Run[] = runs; rest.length > 0;) {
       const page = withinBytes(rest, pageBytes);
       if (!(await this.#takeAll(page))) return this.#lose('a gap in the stream');
       rest = rest.slice(page.length);

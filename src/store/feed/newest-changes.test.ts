@@ -91,7 +91,7 @@ test('returns all changes of an organization, and no others', () => {
           const from = added.find(({ previous }) => newest.after(all, previous, unbounded) !== undefined);
           if (from === undefined) continue;
           const found: StreamEntry[] = [];
-          for (let position = from.previous; ; ) {
+          for (let position = from.previous; ;) {
             const next = newest.after(toCaller(reader), position, bounds);
             if (next === undefined) throw new Error('a returned position is unknown');
             found.push(...next.changes);

@@ -44,8 +44,7 @@ export function KeysView() {
 
 /** What is above the list. */
 type Panel =
-  | { readonly kind: 'form' }
-  | { readonly kind: 'secret'; readonly key: CreatedKey; readonly name: string };
+  { readonly kind: 'form' } | { readonly kind: 'secret'; readonly key: CreatedKey; readonly name: string };
 
 interface Report {
   readonly text: string;

@@ -1,12 +1,5 @@
 export type Stage =
-  | 'api'
-  | 'redis'
-  | 'relay'
-  | 'rabbitmq'
-  | 'consumers'
-  | 'elasticsearch'
-  | 'history'
-  | 'dead-letters';
+  'api' | 'redis' | 'relay' | 'rabbitmq' | 'consumers' | 'elasticsearch' | 'history' | 'dead-letters';
 
 export interface Trouble {
   readonly stage: Stage;

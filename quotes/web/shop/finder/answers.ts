@@ -25,12 +25,7 @@ export type Draft = Omit<ShopperPerson, 'age'> & {
 };
 
 export type AmountName =
-  | 'income'
-  | 'previousIncome'
-  | 'earnedIncome'
-  | 'monthlyIncome'
-  | 'employeePremium'
-  | 'familyPremium';
+  'income' | 'previousIncome' | 'earnedIncome' | 'monthlyIncome' | 'employeePremium' | 'familyPremium';
 
 export interface Answers extends Readonly<Record<AmountName, string>> {
   /** Undefined until it is changed. The form can be opened before the quote has named its county. */
