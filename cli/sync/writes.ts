@@ -1,10 +1,11 @@
 /** The writes of a sync, which wait in memory until the whole file has been checked. */
-import { getOrAdd } from '../../files/plans/cms/values.ts';
+
 import type { Decision } from '../../files/plans/decision.ts';
 import { toPlanId } from '../../files/plans/whole-plan.ts';
 import { Batcher, type Unit } from '../../files/writes/batcher.ts';
 import type { Send } from '../../files/writes/send.ts';
 import { type Fault, type Item, type Terms, toWrite } from '../../files/writes/transact.ts';
+import { getOrAdd } from '../../quotes/plan-files/cms/values.ts';
 import { pack, unpack } from '../packed.ts';
 
 interface PackedWrite {

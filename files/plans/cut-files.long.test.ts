@@ -3,10 +3,10 @@ import { expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { BlobWriter, TextReader, ZipWriter } from '@zip.js/zip.js';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { openTables } from '../sheets/table.ts';
 import { writeWorkbook } from '../sheets/write-workbook.ts';
-import { writeMarket } from './cms/market.fixture.ts';
 import { convertFiles } from './convert.fixture.ts';
 import { openJson } from './json/open-json.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { nameUndo, newUndoId } from '../change-sets/names.ts';
-import { writeMarket } from './cms/market.fixture.ts';
 import { findLostEdits } from './edits.ts';
 import { cmsReason } from './revisions.ts';
 import { MemoryStore } from './store.fixture.ts';

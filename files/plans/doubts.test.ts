@@ -1,9 +1,9 @@
 /** A doubt holds up its row until a person corrects or confirms it, and is not raised again for a stored value. */
 import { expect, test } from 'bun:test';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { describe } from '../sheets/unreadable.ts';
 import { pack, packRows } from '../sheets/workbook.fixture.ts';
 import { toDefault } from './catalog/review-types.ts';
-import { writeMarket } from './cms/market.fixture.ts';
 import { openFiles } from './layouts.ts';
 import { MemoryStore } from './store.fixture.ts';
 

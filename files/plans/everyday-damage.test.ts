@@ -3,9 +3,9 @@ import { expect, test } from 'bun:test';
 import fc from 'fast-check';
 import { readBook } from '../../quotes/people-files/book/read-book.ts';
 import { readCensus } from '../../quotes/people-files/census/read-census.ts';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { checkPlan } from '../../src/routes/generated/validators.js';
-import { writeMarket } from './cms/market.fixture.ts';
 import { convertUnchecked } from './convert.fixture.ts';
 
 const seed = Number(process.env['PLANBASE_TEST_SEED'] ?? 1);

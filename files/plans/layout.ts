@@ -1,13 +1,14 @@
 /** The interface of a file layout, and the results of reading one. */
+
+import type { ImportDates } from '../../quotes/plan-files/cms/import-dates.ts';
+import type { Landscape } from '../../quotes/plan-files/landscape/landscape.ts';
 import type { Selection } from '../../src/plan/selection.ts';
 import type { Plan, PlanInput } from '../../src/plan/types.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
 import type { PlanLine } from '../text/file-line.ts';
 import type { Problem } from '../writes/problem.ts';
-import type { ImportDates } from './cms/import-dates.ts';
 import type { DeletionEntry, PlanEntry } from './json/entries.ts';
-import type { Landscape } from './landscape/landscape.ts';
 import type { StatedPlan } from './stated-plan.ts';
 
 /** A kind of file, or several kinds that are read together, such as the CMS Public Use Files. */

@@ -2,9 +2,10 @@
  * Gives the types and metal levels of an import's tables their commonest spelling among those that differ only in
  * letter case. Otherwise, one `hmo` among many `HMO` would get its own entry in a facet.
  */
+
+import { getOrAdd } from '../../quotes/plan-files/cms/values.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { type Cell, textOf } from '../sheets/row.ts';
-import { getOrAdd } from './cms/values.ts';
 
 export const categories = ['planType', 'metalLevel'] as const;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { writeMarket } from './cms/market.fixture.ts';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { MemoryStore } from './store.fixture.ts';
 
 const headers = { deductible: 'deductible', price: 'benefit specialist', team: 'custom team (number)' };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { exportCatalog } from './catalog/catalog.fixture.ts';
-import { writeMarket } from './cms/market.fixture.ts';
 import { cmsReason } from './revisions.ts';
 import { areSamePlans } from './same-plans.ts';
 import { MemoryStore } from './store.fixture.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { writeMarket } from './cms/market.fixture.ts';
-import { toRow, writeLandscape } from './landscape/landscape.fixture.ts';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
+import { toRow, writeLandscape } from '../../quotes/plan-files/landscape/landscape.fixture.ts';
 import { MemoryStore } from './store.fixture.ts';
 
 const plans = [{ number: 1 }, { number: 2 }];

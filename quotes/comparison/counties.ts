@@ -3,7 +3,6 @@
  * the same rule as quotes.
  */
 
-import { getOrAdd } from '../../files/plans/cms/values.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import { stateOfCounty } from '../../src/plan/places/counties.ts';
@@ -13,6 +12,7 @@ import type { Market } from '../../src/plan/rating/market.ts';
 import { ageBands } from '../../src/plan/rating/premium.ts';
 import { listRatesIn, type PlanCard, type RateCard, toPlanCard } from '../../src/plan/rating/rate-card.ts';
 import type { Plan } from '../../src/plan/types.ts';
+import { getOrAdd } from '../plan-files/cms/values.ts';
 import { withoutMixing } from '../rules/quote/fictional.ts';
 import { findBenchmark } from '../rules/subsidy/benchmark.ts';
 import type { Move } from './moves.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { writeMarket } from '../../files/plans/cms/market.fixture.ts';
-import { toRow, writeLandscape } from '../../files/plans/landscape/landscape.fixture.ts';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
+import { toRow, writeLandscape } from '../../quotes/plan-files/landscape/landscape.fixture.ts';
 import { FilesApi, SinglePlans } from '../../web/ui/worker/api.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';

@@ -1,6 +1,6 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { makeVariants } from '../../files/checks/variants.fixture.ts';
-import { writeMarket } from '../../files/plans/cms/market.fixture.ts';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { cutAfter } from '../support/proxy.ts';
 import { addStars, isCommit, makeRows, openSource, setPrice, toSheet } from './synced-source.ts';
 

@@ -1,5 +1,5 @@
 /** Few plans and values, so that equal bodies recur. */
-import { writeMarket } from '../../files/plans/cms/market.fixture.ts';
+import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import type { Random } from './random.ts';
 
 /** CMS files never have these, so a plan shows whether it has an edit. */

@@ -4,13 +4,13 @@
  * its stored metadata, such as the list of plans on which tax credits are based.
  */
 
+import { stateOfPlan } from '../../../quotes/plan-files/cms/values.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { parseObjectId, toShownId, withoutVariant } from '../../../src/plan/id.ts';
 import { describeEdit, describePlace } from '../../../src/plan/rates/describe.ts';
 import type { Send, Written } from '../../change-sets/history.ts';
 import { Reversal, type UndoOptions, type UndoRules } from '../../change-sets/reversal.ts';
 import { listEdits } from '../../change-sets/trails.ts';
-import { stateOfPlan } from '../cms/values.ts';
 import { type MarketName, toMarketPath, toSourceWithdrawal } from '../declarations.ts';
 import { declare } from '../declare.ts';
 import { isCmsImport } from '../revisions.ts';

@@ -1,9 +1,10 @@
 /** Reads the counties and ZIP codes of a rate table's row. */
+
+import { toCurrentCodes } from '../../../quotes/plan-files/cms/values.ts';
 import { present } from '../../../src/plan/rates/make.ts';
 import type { Places } from '../../../src/plan/rates/rate-places.ts';
 import { readCounty } from '../../sheets/cells.ts';
 import { nameTable, Row, type TableRow } from '../../sheets/row.ts';
-import { toCurrentCodes } from '../cms/values.ts';
 import type { Finding } from '../layout.ts';
 
 function readWrittenCounties(text: string): string[] | undefined {

@@ -3,11 +3,11 @@
  * insurer gets lists only if every file that names it was read to the end.
  */
 
-import { getOrAdd } from '../../../files/plans/cms/values.ts';
 import type { Chunks } from '../../../files/text/decode.ts';
 import { findNow } from '../../../src/lib/days.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import type { DrugLists } from '../../../src/plan/types.ts';
+import { getOrAdd } from '../../plan-files/cms/values.ts';
 import { ListBuilder } from '../../rules/drugs/list-builder.ts';
 import type { Insurer } from './insurers.ts';
 import { type DrugRecord, type Row, readRecords } from './records.ts';

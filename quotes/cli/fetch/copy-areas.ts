@@ -1,9 +1,9 @@
 /** Copies a user's table of rating areas, so that a folder can be updated on a machine that lacks the file. */
 
-import { recognize } from '../../../files/plans/cms/kinds.ts';
-import { visitRows } from '../../../files/plans/cms/rows.ts';
 import { openTables } from '../../../files/sheets/table.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { recognize } from '../../plan-files/cms/kinds.ts';
+import { visitRows } from '../../plan-files/cms/rows.ts';
 
 /** The folder is public, so the copy has no other columns. */
 const placeColumns = ['FIPS County Code', 'ZIP prefix', 'ZipCode', 'Rating Area'];

@@ -1,8 +1,8 @@
 import { expect, spyOn, test } from 'bun:test';
 import { basename } from 'node:path';
 import { zipSync } from 'fflate';
-import { makeExchangeTables } from '../../../files/plans/cms/state-exchanges.fixture.ts';
 import { makeFolder } from '../../../test/support/at-end.ts';
+import { makeExchangeTables } from '../../plan-files/cms/state-exchanges.fixture.ts';
 import { downloadAll } from './download-all.ts';
 import { FileServer } from './file-server.fixture.ts';
 import { listDrugSources, listFileSets } from './sources.ts';

@@ -2,12 +2,12 @@
 
 import { get } from '../../../cli/import/api.ts';
 import type { ImportOptions } from '../../../cli/import/options.ts';
-import { MissingRatingAreas } from '../../../files/plans/cms/single-areas.ts';
 import { toPlanPath } from '../../../files/writes/send.ts';
 import { sayDetail } from '../../../src/commands/details.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { toObjectId } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
+import { MissingRatingAreas } from '../../plan-files/cms/single-areas.ts';
 import type { Fetched } from './fetch-files.ts';
 
 const maxSamples = 20;

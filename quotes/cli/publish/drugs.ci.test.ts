@@ -1,9 +1,9 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeMarket } from '../../../files/plans/cms/market.fixture.ts';
 import { makeFolder } from '../../../test/support/at-end.ts';
 import { readEnd } from '../../../test/support/command.ts';
+import { writeMarket } from '../../plan-files/cms/market.fixture.ts';
 import { createPublishedApi } from '../../published/fetch.ts';
 import { readFrom } from '../../published/read-source.ts';
 import { rxTerms, toDrugsJson } from '../drugs/drugs-json.fixture.ts';

@@ -5,9 +5,9 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Landscape } from '../../../files/plans/landscape/landscape.ts';
 import { findNow } from '../../../src/lib/days.ts';
 import type { MarketDeclaration, Plan } from '../../../src/plan/types.ts';
+import type { Landscape } from '../../plan-files/landscape/landscape.ts';
 import {
   type Contents,
   folderFormat,

@@ -4,10 +4,10 @@
  * the new landscape file, so that quotes do not claim an agreement that no longer holds.
  */
 
-import { checkMarkets } from '../../../files/plans/landscape/check.ts';
-import type { Landscape } from '../../../files/plans/landscape/landscape.ts';
-import { QuotedPlans } from '../../../files/plans/landscape/quoted-plans.ts';
 import { findCheck } from '../../comparison/evidence.ts';
+import { checkMarkets } from '../../plan-files/landscape/check.ts';
+import type { Landscape } from '../../plan-files/landscape/landscape.ts';
+import { QuotedPlans } from '../../plan-files/landscape/quoted-plans.ts';
 import type { Folder } from '../../published/folder.ts';
 import type { MarketEntry, MarketIndex } from '../../published/format.ts';
 import { unlessDamaged } from './data-files.ts';

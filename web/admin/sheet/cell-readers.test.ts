@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { convertCatalog } from '../../../files/plans/catalog/catalog.fixture.ts';
-import { Benefits } from '../../../files/plans/cms/benefits.ts';
 import { convertFiles } from '../../../files/plans/convert.fixture.ts';
 import { MemoryStore } from '../../../files/plans/store.fixture.ts';
 import { Row, toMarked } from '../../../files/sheets/row.ts';
 import { writeWorkbook } from '../../../files/sheets/write-workbook.ts';
+import { Benefits } from '../../../quotes/plan-files/cms/benefits.ts';
 import { toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { amountFields, toBenefitField } from './cost-fields.ts';
 import { findCustomType, parseCustom } from './custom-values.ts';

@@ -2,9 +2,9 @@
 
 import { listSiblingIds } from '../../../files/checks/variants.ts';
 import { CatalogTable } from '../../../files/plans/catalog/catalog-table.ts';
-import { getOrAdd } from '../../../files/plans/cms/values.ts';
 import { fitsPlanTable } from '../../../files/plans/table/find-loss.ts';
 import { type PlanAtRevision, PlanTable } from '../../../files/plans/table/plan-table.ts';
+import { getOrAdd } from '../../../quotes/plan-files/cms/values.ts';
 import { count } from '../../../src/lib/count.ts';
 import { toRevision } from '../../../src/lib/entity-tag.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
