@@ -2,49 +2,12 @@
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { benefitNames, childDental, services, toDesign } from './federal-benefits.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 
 const { planYear } = federal;
 const ages = ['0-14', ...Array.from({ length: 49 }, (_, index) => String(15 + index)), '64 and over'];
 const types = ['HMO', 'PPO', 'EPO', 'POS'];
-const groups = ['', ' - Adult', ' - Child'];
-const childDental = [
-  'Dental Check-Up for Children',
-  'Basic Dental Care - Child',
-  'Major Dental Care - Child',
-];
-/** Every medical plan covers these, which include all that the expected cost prices. */
-export const services = [
-  'Primary Care Visit to Treat an Injury or Illness',
-  'Specialist Visit',
-  'Emergency Room Services',
-  'Urgent Care Centers or Facilities',
-  'Generic Drugs',
-  'Preferred Brand Drugs',
-  'Specialty Drugs',
-  'Laboratory Outpatient and Professional Services',
-  'X-rays and Diagnostic Imaging',
-  'Imaging (CT/PET Scans, MRIs)',
-  'Acupuncture',
-  'Chiropractic Care',
-  'Hearing Aids',
-  'Home Health Care Services',
-  'Hospice Services',
-  'Durable Medical Equipment',
-  'Infertility Treatment',
-  'Prenatal and Postnatal Care',
-  'Skilled Nursing Facility',
-  'Dialysis',
-  'Mental/Behavioral Health Outpatient Services',
-  'Outpatient Rehabilitation Services',
-  'Inpatient Hospital Services (e.g., Hospital Stay)',
-  'Non-Preferred Brand Drugs',
-  'Outpatient Facility Fee (e.g., Ambulatory Surgery Center)',
-  'Outpatient Surgery Physician/Surgical Services',
-  'Preventive Care/Screening/Immunization',
-  'Rehabilitative Occupational and Rehabilitative Physical Therapy',
-  'Rehabilitative Speech Therapy',
-];
 /** Copay and coinsurance, spelled as in the public files. */
 const prices = [
   '$30.00,Not Applicable',
@@ -97,10 +60,6 @@ export function copyToNextYear(paths: readonly string[]): Promise<string[]> {
   return Promise.all(copies);
 }
 
-/** Variants 00, 01 and 03 have the same cost sharing. */
-export const toDesign = ({ number }: StandardPlan, variant: string): number =>
-  number * 7 + (['00', '01', '03'].includes(variant) ? 0 : Number(variant));
-
 /** Returns a variant's deductible and out-of-pocket maximum for one person. A family's are twice as high. */
 export function toLimits(plan: StandardPlan, variant: string) {
   const design = toDesign(plan, variant);
@@ -145,13 +104,6 @@ function* planRows(plans: readonly StandardPlan[]): Generator<string> {
     }
   }
 }
-
-export const benefitNames = [
-  ...groups
-    .flatMap((group) => services.map((name) => name + group))
-    .slice(0, federal.benefits - childDental.length),
-  ...childDental,
-];
 
 function* benefitRows(plans: readonly StandardPlan[]): Generator<string> {
   yield 'PlanId,BenefitName,IsCovered,CopayInnTier1,CoinsInnTier1,CopayOutofNet,CoinsOutofNet,LimitQty,LimitUnit,Explanation\n';

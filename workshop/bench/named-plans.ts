@@ -3,7 +3,7 @@ import { toServiceCode } from '../../src/plan/care/service-codes.ts';
 import { toObjectId } from '../../src/plan/id.ts';
 import { states } from '../../src/plan/states.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { benefitNames, toDesign } from './federal-files.ts';
+import { benefitNames, toDesign } from './federal-benefits.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 
 export const org = 'example.com';
