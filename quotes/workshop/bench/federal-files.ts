@@ -2,8 +2,8 @@
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { benefitNames, childDental, services, toDesign } from './federal-benefits.ts';
-import { federal, listPlans, type StandardPlan } from './federal-market.ts';
+import { benefitNames, childDental, services, toDesign } from '../../../workshop/bench/federal-benefits.ts';
+import { federal, listPlans, type StandardPlan } from '../../../workshop/bench/federal-market.ts';
 
 const { planYear } = federal;
 const ages = ['0-14', ...Array.from({ length: 49 }, (_, index) => String(15 + index)), '64 and over'];

@@ -1,10 +1,10 @@
 /** Asks for quotes, and checks them against the files of `federal-files.ts`. */
-import { type Api, call } from '../../local/api.ts';
-import { toObjectId } from '../../src/plan/id.ts';
-import type { Quote } from '../../src/plan/types.ts';
+import { type Api, call } from '../../../local/api.ts';
+import { toObjectId } from '../../../src/plan/id.ts';
+import type { Quote } from '../../../src/plan/types.ts';
+import { federal, type StandardPlan } from '../../../workshop/bench/federal-market.ts';
+import type { RequestKind } from '../../../workshop/bench/harness/load.ts';
 import { toEhbShare, toRate } from './federal-files.ts';
-import { federal, type StandardPlan } from './federal-market.ts';
-import type { RequestKind } from './harness/load.ts';
 
 const maxRefusals = 60;
 const age = 40;

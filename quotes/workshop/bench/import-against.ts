@@ -1,12 +1,19 @@
 /** Imports the files of a large state again, with each side's own command, API, and store. */
 import { join } from 'node:path';
-import type { Place } from './bench.ts';
+import type { Place } from '../../../workshop/bench/bench.ts';
+import { listTexasPlans } from '../../../workshop/bench/federal-market.ts';
+import { startApi } from '../../../workshop/bench/harness/processes.ts';
+import { startSides } from '../../../workshop/bench/harness/sides.ts';
+import {
+  type Findings,
+  mapPair,
+  type Pair,
+  takeTurn,
+  takeTurns,
+  toMeasure,
+} from '../../../workshop/bench/harness/turns.ts';
+import { fillStore, makeFolder } from '../../../workshop/bench/imports.ts';
 import { writeFederalFiles } from './federal-files.ts';
-import { listTexasPlans } from './federal-market.ts';
-import { startApi } from './harness/processes.ts';
-import { startSides } from './harness/sides.ts';
-import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
-import { fillStore, makeFolder } from './imports.ts';
 
 export async function compareRepeatedImport(place: Place, roots: Pair<string>): Promise<Findings> {
   const folder = await makeFolder(place);

@@ -1,7 +1,7 @@
 /** Writes the market of `federal-market.ts` as the landscape workbook, with the size and shape of the real one. */
 
+import type { StandardPlan } from '../../../workshop/bench/federal-market.ts';
 import { toEhbShare, toLimits, toRate } from './federal-files.ts';
-import type { StandardPlan } from './federal-market.ts';
 import { pack } from './harness/zip.ts';
 
 const rowCount = 90_000;

@@ -1,19 +1,26 @@
 /** What a new user does: `./dev up`, then `./dev import` with the whole country's files. */
 import type { Redis } from 'ioredis';
-import { quantile } from '../../load/runner/statistics.ts';
-import { type Api, call, read } from '../../local/api.ts';
-import { defaultTokenRequest } from '../../local/token.ts';
-import { delay } from '../../src/lib/delay.ts';
-import { table } from '../../src/lib/terminal/print.ts';
-import { largePlan, unique } from '../../test/support/plans.ts';
-import type { Bench, Place } from './bench.ts';
+import { quantile } from '../../../load/runner/statistics.ts';
+import { type Api, call, read } from '../../../local/api.ts';
+import { defaultTokenRequest } from '../../../local/token.ts';
+import { delay } from '../../../src/lib/delay.ts';
+import { table } from '../../../src/lib/terminal/print.ts';
+import { largePlan, unique } from '../../../test/support/plans.ts';
+import type { Bench, Place } from '../../../workshop/bench/bench.ts';
+import { federal, listPlans } from '../../../workshop/bench/federal-market.ts';
+import { cpuUsOfTrees, machineCpuUs } from '../../../workshop/bench/harness/cpu.ts';
+import {
+  type Measurement,
+  makeFolder,
+  runImport,
+  startClock,
+  toTable,
+  waitForReplicas,
+} from '../../../workshop/bench/imports.ts';
+import { createPlan, openRedis, searchableAfterMs, untilProjected } from '../../../workshop/bench/plans.ts';
 import { writeFederalFiles } from './federal-files.ts';
-import { federal, listPlans } from './federal-market.ts';
 import { type CountyMarket, listAreas, untilRight } from './federal-quotes.ts';
-import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { compareRepeatedImport } from './import-against.ts';
-import { type Measurement, makeFolder, runImport, startClock, toTable, waitForReplicas } from './imports.ts';
-import { createPlan, openRedis, searchableAfterMs, untilProjected } from './plans.ts';
 
 const progressEveryMs = 5_000;
 const neighborEveryMs = 5_000;

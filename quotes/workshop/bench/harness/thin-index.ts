@@ -2,7 +2,7 @@
  * A proxy to Elasticsearch that acknowledges the documents of benefits, costs, and the history without writing them.
  * They are nearly all of its work, and neither quotes nor the data in Redis depend on them.
  */
-import { inGroups } from '../../../src/lib/groups.ts';
+import { inGroups } from '../../../../src/lib/groups.ts';
 
 const skipped = { index: { status: 201 } };
 
