@@ -1,10 +1,10 @@
 import { expect } from 'bun:test';
+import { expectImported, toId } from '../../quotes/test/upgrade/imported-market.ts';
 import { runCommand } from '../support/command.ts';
 import { openStack } from '../support/stack.ts';
 import { expectChangeSets, hasChangeSets } from './change-sets.ts';
 import { request } from './checks.ts';
 import { expectFacts, hasFacts } from './facts.ts';
-import { expectImported, toId } from './imported-market.ts';
 import { importOrg, toFormerPlan } from './imports.ts';
 import type { Release } from './releases.ts';
 import { expectSharedIds } from './shared-ids.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { until } from '../support/planbase.ts';
-import { latest, request, untilComplete } from './checks.ts';
-import { restore } from './store.ts';
+import { until } from '../../../test/support/planbase.ts';
+import { latest, request, untilComplete } from '../../../test/upgrade/checks.ts';
+import { restore } from '../../../test/upgrade/store.ts';
 
 test('quotes are right while an outdated index is replaced, and lists afterward', async () => {
   await using store = await restore('3-b2d8ee44.jsonl.gz');

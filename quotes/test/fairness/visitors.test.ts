@@ -1,9 +1,9 @@
 import { expect, test } from 'bun:test';
-import { holdSearches } from '../support/elasticsearch-proxy.ts';
-import { scrape } from '../support/metrics.ts';
-import { newPlan, startPlanbase, waitMs } from '../support/own-planbase.ts';
-import { call, until } from '../support/planbase.ts';
-import { RawConnection } from '../support/raw-connection.ts';
+import { holdSearches } from '../../../test/support/elasticsearch-proxy.ts';
+import { scrape } from '../../../test/support/metrics.ts';
+import { newPlan, startPlanbase, waitMs } from '../../../test/support/own-planbase.ts';
+import { call, until } from '../../../test/support/planbase.ts';
+import { RawConnection } from '../../../test/support/raw-connection.ts';
 
 /* Anonymous visitors load markets and send quotes next to the signed-in staff of the public organization. */
 const planbase = await startPlanbase();

@@ -1,11 +1,11 @@
 import { expect, test } from 'bun:test';
-import { holdSearches } from '../support/elasticsearch-proxy.ts';
-import { admin } from '../support/pipeline.ts';
-import { authorize, call } from '../support/planbase.ts';
-import { planNumber, unique } from '../support/plans.ts';
-import { startApi } from '../support/role.ts';
-import { createPlans } from '../support/searchable.ts';
-import { makeOrg } from './own-org.ts';
+import { makeOrg } from '../../../test/search/own-org.ts';
+import { holdSearches } from '../../../test/support/elasticsearch-proxy.ts';
+import { admin } from '../../../test/support/pipeline.ts';
+import { authorize, call } from '../../../test/support/planbase.ts';
+import { planNumber, unique } from '../../../test/support/plans.ts';
+import { startApi } from '../../../test/support/role.ts';
+import { createPlans } from '../../../test/support/searchable.ts';
 
 /* What plans cost a month, and where they are sold. */
 const issuer = `Insurer ${unique()}`;

@@ -1,8 +1,8 @@
 /** What the quotes of a release's `imports/files` must say, from its store, its backup or its published folder. */
 import { expect } from 'bun:test';
-import type { DrugNames, Quote } from '../../src/plan/types.ts';
-import { importOrg } from './imports.ts';
-import { findFor, type Release } from './releases.ts';
+import type { DrugNames, Quote } from '../../../src/plan/types.ts';
+import { importOrg } from '../../../test/upgrade/imports.ts';
+import { findFor, type Release } from '../../../test/upgrade/releases.ts';
 
 type Ask = (request: object) => Promise<Quote>;
 

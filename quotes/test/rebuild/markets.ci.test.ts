@@ -2,17 +2,17 @@ import { expect, test } from 'bun:test';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { commit } from '../../src/store/commit.ts';
-import { readIndexing, readPlan } from '../../src/store/reads.ts';
-import { everyone, request } from '../store/own-store.ts';
-import { atEnd } from '../support/at-end.ts';
-import { deleteIndices, send } from '../support/indices.ts';
-import { scrape } from '../support/metrics.ts';
-import { startPlanbase, waitMs } from '../support/own-planbase.ts';
-import { authorize, call, until } from '../support/planbase.ts';
-import { listIds, planNumber, unique } from '../support/plans.ts';
-import { startRedis } from '../support/redis.ts';
-import { expectFinished, startRebuild } from './rebuilds.ts';
+import { commit } from '../../../src/store/commit.ts';
+import { readIndexing, readPlan } from '../../../src/store/reads.ts';
+import { expectFinished, startRebuild } from '../../../test/rebuild/rebuilds.ts';
+import { everyone, request } from '../../../test/store/own-store.ts';
+import { atEnd } from '../../../test/support/at-end.ts';
+import { deleteIndices, send } from '../../../test/support/indices.ts';
+import { scrape } from '../../../test/support/metrics.ts';
+import { startPlanbase, waitMs } from '../../../test/support/own-planbase.ts';
+import { authorize, call, until } from '../../../test/support/planbase.ts';
+import { listIds, planNumber, unique } from '../../../test/support/plans.ts';
+import { startRedis } from '../../../test/support/redis.ts';
 
 /* Markets in memory stay whole and current. One API process writes, and another quotes. */
 const planbase = await startPlanbase();
