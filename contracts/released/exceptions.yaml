@@ -48,3 +48,15 @@
     - POST /v1/plans response-property-list-of-types-widened
     - POST /v1/plans/{objectId}/revisions/{revision}/undo response-property-list-of-types-widened
     - PUT /v1/plans/{objectId} response-property-list-of-types-widened
+
+- step: Remove `allRelations` from your searches.
+  contract:
+    - POST /v1/search request-property-removed
+  declarations:
+    - ^model_search_request\.go:.*AllRelations
+    - /SearchRequest\.java:.*([aA]llRelations|ALL_RELATIONS)
+  answers:
+    - request: ^POST /v1/search$
+      sent: '"allRelations"'
+      at: ^/status$
+      after: ^422$

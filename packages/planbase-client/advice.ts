@@ -2,8 +2,6 @@
 export interface SearchAdvice {
   /** Why a part of the search can have no effect, and what to write instead. From `Search-Advice` or `Warning`. */
   readonly advice: readonly string[];
-  /** Always empty, because a search leaves out no relation. */
-  readonly omittedRelations: readonly string[];
 }
 
 /** Reads the advice from the response to a search. A header that is absent gives an empty list. */
@@ -14,6 +12,5 @@ export function readAdvice({ headers }: Pick<Response, 'headers'>): SearchAdvice
   const warnings = (headers.get('warning') ?? '').matchAll(/299 planbase "([^"]*)"/g);
   return {
     advice: Array.from([...strings, ...warnings], ([, text = '']) => text.replaceAll(/\\(.)/g, '$1')),
-    omittedRelations: [],
   };
 }

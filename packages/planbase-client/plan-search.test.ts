@@ -17,7 +17,7 @@ test("plans.search passes on Planbase's warnings, but not a proxy's", async () =
   const warning = '299 planbase "One, two", 214 proxy "Transformed", 299 planbase "Three"';
   const onAdvice = jest.fn();
   await open([found({}, { warning })]).planbase.plans.search({}, { onAdvice });
-  expect(onAdvice.mock.calls).toEqual([[{ advice: ['One, two', 'Three'], omittedRelations: [] }]]);
+  expect(onAdvice.mock.calls).toEqual([[{ advice: ['One, two', 'Three'] }]]);
 });
 
 test.each([

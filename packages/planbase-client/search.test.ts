@@ -7,14 +7,13 @@ const headers = {
 };
 const expected = {
   advice: ['Write "a, b".', 'Ends with \\', 'Third'],
-  omittedRelations: [],
 };
 const hits = [{ objectId: 'a' }];
 const page = (cursor?: string) => Response.json({ hits, cursor }, { headers });
 
 test('readAdvice reads both headers as lists', () => {
   expect(readAdvice(page())).toEqual(expected);
-  expect(readAdvice(new Response())).toEqual({ advice: [], omittedRelations: [] });
+  expect(readAdvice(new Response())).toEqual({ advice: [] });
 });
 
 test('onAdvice is called once for each search that has advice, and the results stay as they are', async () => {

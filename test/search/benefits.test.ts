@@ -124,18 +124,12 @@ async function search(body: object): Promise<string[]> {
   return hits.map(({ relation }) => relation).toSorted();
 }
 
-test.each([{}, { allRelations: true }, { allRelations: false }])(
-  'benefits are hits like any other objects, with the options %j',
-  async (options) => {
-    const children = { has_parent: { parent_type: 'plan', query: { term: { _id: objectId } } } };
-    expect(await search({ query: children, ...options })).toEqual([
-      ...real.benefits.map(() => 'benefit'),
-      'planCostShare',
-    ]);
-    const named = { match_phrase: { name: `acupuncture ${suffix}` } };
-    expect(await search({ query: named, ...options })).toEqual(['benefit']);
-  },
-);
+test('benefits are hits like any other objects', async () => {
+  const children = { has_parent: { parent_type: 'plan', query: { term: { _id: objectId } } } };
+  expect(await search({ query: children })).toEqual([...real.benefits.map(() => 'benefit'), 'planCostShare']);
+  const named = { match_phrase: { name: `acupuncture ${suffix}` } };
+  expect(await search({ query: named })).toEqual(['benefit']);
+});
 
 test('an aggregation counts benefits without a condition that names them', async () => {
   const body = { query: { term: { planId: objectId } }, aggs: { codes: { value_count: { field: 'code' } } } };

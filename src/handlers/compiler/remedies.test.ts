@@ -48,6 +48,7 @@ test.each([
   ],
   [{ match: { state: 'TX' } }, 'put this clause in query'],
   [{ size: 101 }, 'paged and cursor'],
+  [{ allRelations: true }, 'leave it out, because every search covers the objects of all relations'],
 ])('the search %j is refused with the remedy %s', (search, remedy) => {
   const [{ detail }] = refuse(search);
   expect(detail).toContain(remedy);

@@ -22,7 +22,7 @@ const useWords = 'use multi_match with fields such as planName and benefits.name
 const useHitSource = 'use _source';
 const useTerms = 'put one terms aggregation in the aggs of another';
 
-/** What replaces the parts of Elasticsearch's language that Planbase leaves out. */
+/** What replaces the parts of Elasticsearch's language that Planbase leaves out, and an option that it once had. */
 const replacements = new Map(
   Object.entries({
     query_string: useWords,
@@ -54,6 +54,7 @@ const replacements = new Map(
     date_range: 'use a filter aggregation with a range',
     extended_stats: 'use stats or percentiles',
     top_hits: 'use sort, or inner_hits in a join',
+    allRelations: 'leave it out, because every search covers the objects of all relations',
   }),
 );
 

@@ -4376,8 +4376,6 @@ export interface components {
              * @example eyJvcGFxdWUiOnRydWV9
              */
             cursor?: string;
-            /** @description Has no effect, because every search covers the objects of all relations. */
-            allRelations?: boolean;
             /** @description Whether to end a paged search before its last page, so that it no longer counts toward the limit on open cursors. Send it with the same request and its `cursor`. The response has no hits. Defaults to false. */
             closeCursor?: boolean;
         };

@@ -47,7 +47,7 @@ export const reads: ((client: Client, random: Random, id: string) => Promise<unk
       await client.getPages(`/v1/plans?${filter}&sort=${sort}&limit=3`);
   },
   async (client, random) => {
-    const search = { size: 30, sort: randomSort(random), paged: true, allRelations: true };
+    const search = { size: 30, sort: randomSort(random), paged: true };
     let cursor: string | undefined;
     do cursor = (await client.send('POST', '/v1/search', { ...search, cursor })).body.cursor;
     while (cursor !== undefined);
@@ -77,7 +77,6 @@ export const reads: ((client: Client, random: Random, id: string) => Promise<unk
 ];
 
 export const makeSearch = (random: Random) => ({
-  allRelations: true,
   query: randomQuery(random, vocabulary),
   sort: randomSort(random),
   ...(random.chance(0.5) && { aggs: randomAggregations(random, vocabulary) }),

@@ -248,7 +248,7 @@ function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
 var checkSearchInput = validate0;
-var schema2 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 1e4 }, "from": { "type": "integer", "minimum": 0, "maximum": 9999 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 }, "allRelations": { "type": "boolean" }, "closeCursor": { "type": "boolean" }, "post_filter": { "$ref": "#/$defs/SearchQuery" } } };
+var schema2 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 1e4 }, "from": { "type": "integer", "minimum": 0, "maximum": 9999 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 }, "closeCursor": { "type": "boolean" }, "post_filter": { "$ref": "#/$defs/SearchQuery" } } };
 var func0 = Object.prototype.hasOwnProperty;
 var func15 = chooseBranch;
 var func6 = require_ucs2length().default;
@@ -15553,7 +15553,7 @@ function validate2(data, { instancePath = "", parentData, parentDataProperty, ro
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!func0.call(schema2.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "from", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor", "allRelations", "closeCursor", "post_filter"] }, message: "must NOT have additional properties" });
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "from", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor", "closeCursor", "post_filter"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.query !== undefined && func0.call(data, "query")) {
@@ -15684,11 +15684,6 @@ function validate2(data, { instancePath = "", parentData, parentDataProperty, ro
         }
       } else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/cursor", keyword: "type", params: { type: "string" }, message: "must be string" });
-      }
-    }
-    if (data.allRelations !== undefined && func0.call(data, "allRelations")) {
-      if (typeof data.allRelations !== "boolean") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/allRelations", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
       }
     }
     if (data.closeCursor !== undefined && func0.call(data, "closeCursor")) {
