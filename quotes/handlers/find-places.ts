@@ -1,10 +1,10 @@
-import { findCountyYears } from '../../src/es/lists/county-years.ts';
 import { type Context, toCaller } from '../../src/handlers/context.ts';
 import { acquireSlot } from '../../src/handlers/limits.ts';
 import { decodeChangeToken } from '../../src/handlers/revision-names.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import type { Handlers } from '../../src/routes/generated/handlers.ts';
 import type { MarketReader } from '../markets/market-reader.ts';
+import { findCountyYears } from '../markets/queries/county-years.ts';
 import { noYear } from '../markets/sale.ts';
 import { loadZipCodes } from '../places/load-zip-codes.ts';
 import type { Atlas } from '../places/locate.ts';

@@ -2,11 +2,11 @@ import { chooseOrg } from '../../src/handlers/choose-org.ts';
 import { acquireSlot } from '../../src/handlers/limits.ts';
 import { decodeChangeToken } from '../../src/handlers/revision-names.ts';
 import { inTurns } from '../../src/lib/in-turns.ts';
-import { stringifyInSteps } from '../../src/lib/json/stringify-in-steps.ts';
 import { Json } from '../../src/routes/answer.ts';
 import type { Handlers } from '../../src/routes/generated/handlers.ts';
 import { rankPlans } from '../quoting/positions.ts';
 import type { QuotingContext } from './context.ts';
+import { stringifyInSteps } from './stringify-in-steps.ts';
 
 /** `GET` and `HEAD /v1/markets/{state}/{planYear}/positions` */
 export const listPositions: Handlers<QuotingContext>['listPositions'] = async (request, context) => {

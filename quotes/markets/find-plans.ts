@@ -1,4 +1,3 @@
-import { countCountyPlans, findCountyPlans } from '../../src/es/lists/county-plans.ts';
 import type { PageBounds } from '../../src/es/pages.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import { inGroups } from '../../src/lib/groups.ts';
@@ -6,6 +5,7 @@ import { readUnindexed } from '../../src/store/markets.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { rareVariants } from '../quoting/markets.ts';
 import type { IndexSource, Source } from './entry.ts';
+import { countCountyPlans, findCountyPlans } from './queries/county-plans.ts';
 import { isSoldIn, noYear, toSale } from './sale.ts';
 import type { PlanVersion } from './shared-cards.ts';
 

@@ -1,4 +1,3 @@
-import { findStatePlans } from '../../src/es/lists/state-plans.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import { variantLabels } from '../../src/plan/id.ts';
 import { findKind } from '../../src/plan/kind.ts';
@@ -8,6 +7,7 @@ import type { StateChoice } from '../quoting/markets.ts';
 import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';
 import { maxCardBytes, maxCountyPlans, readPlans, toBounds } from './find-plans.ts';
+import { findStatePlans } from './queries/state-plans.ts';
 import { isSoldInState, type Sale, toSale } from './sale.ts';
 import { type PlanVersion, SharedCards } from './shared-cards.ts';
 

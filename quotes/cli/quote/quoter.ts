@@ -65,7 +65,7 @@ export async function openQuoterOrExamples(
 ): Promise<Quoter> {
   const { from, url, token, org = defaultAccount.org } = source;
   if ((from ?? url ?? token) !== undefined || isProduction) return openQuoter(source, env, signal);
-  const { hasRun, isRunning } = await import('../../../local/running.ts');
+  const { hasRun, isRunning } = await import('./running-instance.ts');
   const instance = chooseInstance(env);
   if (await isRunning(instance)) return openQuoter(source, env, signal);
   if (isForWorkbook && hasRun(instance))

@@ -1,11 +1,11 @@
 /** Sorts the offers of a quote, and picks those to start with. Amounts are in cents. */
 
-import { findLowest } from '../../../src/lib/find-lowest.ts';
 import { findHouseholdLimit } from '../../../src/plan/care/care-cost.ts';
 import { byPlanId } from '../../../src/plan/rating/rate-card.ts';
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
 import { findWorstCase, yearlyCost } from '../care/yearly-cost.ts';
 import { nearLowestCost } from '../expected/year-costs.ts';
+import { findLowest } from '../find-lowest.ts';
 import { mayBeSameInsurer } from '../renewal/insurer.ts';
 import type { HouseholdCosts } from './household-costs.ts';
 import type { Offer } from './offers.ts';

@@ -3,7 +3,6 @@
  * would give a wrong credit, so whatever is unknown about a plan that could matter gives no benchmark at all.
  */
 
-import { findLowest } from '../../../src/lib/find-lowest.ts';
 import { countsTowardBenchmark } from '../../../src/plan/kind.ts';
 import { takeShare } from '../../../src/plan/money.ts';
 import { isOfferedTo, priceCard } from '../../../src/plan/rating/eligibility.ts';
@@ -11,6 +10,7 @@ import { type Household, type Person, toTobaccoFreeHousehold } from '../../../sr
 import { type Market, oncePerMarket } from '../../../src/plan/rating/market.ts';
 import { type Place, priceHousehold, variesWithin } from '../../../src/plan/rating/premium.ts';
 import { byPlanId, type PlanCard, type RateCard } from '../../../src/plan/rating/rate-card.ts';
+import { findLowest } from '../find-lowest.ts';
 import { pediatricAgeLimit } from './programs.ts';
 
 export interface Benchmark {

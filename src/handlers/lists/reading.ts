@@ -4,7 +4,7 @@ import { findVocabulary } from '../../es/phrases/vocabulary.ts';
 import { findNow } from '../../lib/days.ts';
 import { readingSurcharge } from '../../limits/weights.ts';
 import { chooseCountyOrg } from '../choose-org.ts';
-import type { InsuredContext } from '../seam.ts';
+import type { InsuredContext } from '../insurance.ts';
 import { findPage } from './find-page.ts';
 import type { ListRequest } from './list-request.ts';
 

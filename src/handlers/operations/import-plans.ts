@@ -6,9 +6,9 @@ import { Body } from '../imports/body.ts';
 import { LineWriter } from '../imports/line-writer.ts';
 import { readAhead } from '../imports/read-ahead.ts';
 import { answerLines } from '../imports/window.ts';
+import type { InsuredContext } from '../insurance.ts';
 import { acquireSlot } from '../limits.ts';
 import { prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
-import type { InsuredContext } from '../seam.ts';
 import { requireOwnStore, requireUnrefusedWrites, toAuthor } from '../writes.ts';
 
 /** Redis syncs concurrent writes to disk together: 256 lines in flight are 50 % faster than 64. */

@@ -1,7 +1,7 @@
-import type { Search } from '../client.ts';
-import { type Page, type PageBounds, readHits } from '../pages.ts';
-import { soldInState } from '../places.ts';
-import { anyOf, ofOrg } from './clauses.ts';
+import type { Search } from '../../../src/es/client.ts';
+import { anyOf, ofOrg } from '../../../src/es/lists/clauses.ts';
+import { type Page, type PageBounds, readHits } from '../../../src/es/pages.ts';
+import { soldInState } from '../../../src/es/places.ts';
 
 interface StateFilter {
   readonly org: string | undefined;

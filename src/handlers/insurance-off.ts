@@ -1,10 +1,10 @@
 /** `INSURANCE=off`, or no quotes installed: everything can still be read and written, but nothing is quoted. Import no quoting code here. */
 
-import { Failure } from '../../lib/failure.ts';
-import type { Insurance } from '../seam.ts';
-import { declareMarket, getMarket } from './declarations.ts';
-import { getDrugLists, getDrugNames, replaceDrugLists, replaceDrugNames } from './drugs.ts';
-import { writeRules } from './write-rules.ts';
+import { Failure } from '../lib/failure.ts';
+import type { Insurance } from './insurance.ts';
+import { declareMarket, getMarket } from './markets/declarations.ts';
+import { getDrugLists, getDrugNames, replaceDrugLists, replaceDrugNames } from './markets/drugs.ts';
+import { writeRules } from './transactions/optional-plans.ts';
 
 const refuse = (what: string) => async (): Promise<never> => {
   throw new Failure(
@@ -31,5 +31,5 @@ export const insuranceOff: Insurance = {
   findPricedPage: refuse('list plans by county or premium'),
   loadCountyFinder: async () => () => [],
   writeRules,
-  countiesFile: new URL('../../plan/places/generated/counties.json', import.meta.url),
+  countiesFile: new URL('../plan/places/generated/counties.json', import.meta.url),
 };

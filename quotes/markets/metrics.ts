@@ -1,4 +1,4 @@
-import type { Metrics } from './metrics.ts';
+import type { Metrics } from '../../src/metrics/metrics.ts';
 
 type MarketFigures = Readonly<Record<'bytes' | 'maxBytes' | 'loads' | 'evictions', number>>;
 

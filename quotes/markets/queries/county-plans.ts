@@ -1,7 +1,7 @@
-import type { Search } from '../client.ts';
-import { type Page, type PageBounds, readHits } from '../pages.ts';
-import { soldIn } from '../places.ts';
-import { ofOrg } from './clauses.ts';
+import type { Search } from '../../../src/es/client.ts';
+import { ofOrg } from '../../../src/es/lists/clauses.ts';
+import { type Page, type PageBounds, readHits } from '../../../src/es/pages.ts';
+import { soldIn } from '../../../src/es/places.ts';
 
 interface CountyFilter {
   readonly org: string | undefined;

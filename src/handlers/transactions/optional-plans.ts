@@ -8,8 +8,8 @@ import type { Store } from '../../store/connection.ts';
 import { readDeclaration } from '../../store/markets.ts';
 import { mayRead } from '../../store/reads.ts';
 import type { OptionalPlans } from '../../store/transaction.ts';
+import type { WriteRules } from '../insurance.ts';
 import { patchRates } from '../patch/patch-rates.ts';
-import type { WriteRules } from '../seam.ts';
 
 export const writeRules: WriteRules = {
   patchRates,

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { readComposeParts } from './compose/status.ts';
-import { tryConnect } from './control.ts';
-import { readEngineKind } from './engines/engine-kind.ts';
-import type { Instance } from './instance.ts';
+import { readComposeParts } from '../../../local/compose/status.ts';
+import { tryConnect } from '../../../local/control.ts';
+import { readEngineKind } from '../../../local/engines/engine-kind.ts';
+import type { Instance } from '../../../local/instance.ts';
 
 /** Whether the instance runs, under its supervisor or in Compose. */
 export async function isRunning(instance: Instance): Promise<boolean> {
