@@ -4,8 +4,8 @@ import { call } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { createPlans } from '../support/searchable.ts';
 
-/* Checks the table in docs/store/search.md of what finds which name. */
-const page = await readFile(new URL('../../docs/store/search.md', import.meta.url), 'utf8');
+/* Checks the table in docs/reference/matching.md of what finds which name. */
+const page = await readFile(new URL('../../docs/reference/matching.md', import.meta.url), 'utf8');
 const [, table = ''] = page.split('| Name | Found by | Not found by |\n|---|---|---|\n');
 const rows = (table.split('\n\n')[0] ?? '')
   .split('\n')
