@@ -1,18 +1,16 @@
-/** `INSURANCE=off`, or no quotes installed: everything can still be read and written, but nothing is quoted. Import no quoting code here. */
-
 import { Failure } from '../lib/failure.ts';
+import { hasQuotes } from '../lib/has-quotes.ts';
+import { sayNeedsQuotes } from '../lib/not-installed.ts';
 import type { Insurance } from './insurance.ts';
-import { declareMarket, getMarket } from './markets/declarations.ts';
-import { getDrugLists, getDrugNames, replaceDrugLists, replaceDrugNames } from './markets/drugs.ts';
-import { writeRules } from './transactions/optional-plans.ts';
 
-const refuse = (what: string) => async (): Promise<never> => {
-  throw new Failure(
-    'insurance-off',
-    `This server runs with INSURANCE=off, so it does not ${what}. Ask its operator to set INSURANCE=on.`,
-  );
-};
+const refuse =
+  (action: string, subject = 'This operation') =>
+  async (): Promise<never> => {
+    const turnedOff = `This server runs with INSURANCE=off, so it does not ${action}. Ask its operator to set INSURANCE=on.`;
+    throw new Failure('insurance-off', hasQuotes ? turnedOff : sayNeedsQuotes(subject));
+  };
 
+/** For `INSURANCE=off`, and if quotes are not installed. Everything can still be read and written, but nothing is quoted. */
 export const insuranceOff: Insurance = {
   operations: {
     createQuote: refuse('give quotes'),
@@ -20,16 +18,7 @@ export const insuranceOff: Insurance = {
     listPositions: refuse('rank plans'),
     findPlaces: refuse('look up places'),
     getFindings: refuse('check plan designs'),
-    getMarket,
-    declareMarket,
-    getDrugLists,
-    replaceDrugLists,
-    getDrugNames,
-    replaceDrugNames,
   },
-  followers: [],
-  findPricedPage: refuse('list plans by county or premium'),
+  findPricedPage: refuse('list plans by county or premium', 'A list by county or premium'),
   loadCountyFinder: async () => () => [],
-  writeRules,
-  countiesFile: new URL('../plan/places/generated/counties.json', import.meta.url),
 };

@@ -2,11 +2,11 @@ import { Failure } from '../../lib/failure.ts';
 import { disconnected } from '../../lib/in-turns.ts';
 import { ownerOf } from '../../limits/shared-limit.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
+import type { Context } from '../context.ts';
 import { Body } from '../imports/body.ts';
 import { LineWriter } from '../imports/line-writer.ts';
 import { readAhead } from '../imports/read-ahead.ts';
 import { answerLines } from '../imports/window.ts';
-import type { InsuredContext } from '../insurance.ts';
 import { acquireSlot } from '../limits.ts';
 import { prefersReadAhead, prefersRemovedCustom } from '../preferences.ts';
 import { requireOwnStore, requireUnrefusedWrites, toAuthor } from '../writes.ts';
@@ -17,7 +17,7 @@ const inFlight = { lines: 256, bytes: 2 * 1_048_576 };
 const ahead = { lines: 1_000, bytes: inFlight.bytes };
 
 /** `POST /v1/imports` */
-export const importPlans: Handlers<InsuredContext>['importPlans'] = async (request, context) => {
+export const importPlans: Handlers<Context>['importPlans'] = async (request, context) => {
   const { body, query, headers, principal } = request;
   requireOwnStore(context);
   await requireUnrefusedWrites(context);

@@ -1,25 +1,17 @@
 import { groupBy } from '../../lib/group-by.ts';
-import { dropOutdatedTexts } from '../../plan/care/outdated-texts.ts';
-import { withoutStaleTexts } from '../../plan/care/stale-texts.ts';
-import { listMarketMoves, listNewlyOptional } from '../../plan/rating/market-moves.ts';
+import { listNewlyOptional } from '../../plan/rating/market-moves.ts';
 import type { MarketMove } from '../../plan/types.ts';
 import type { Caller } from '../../store/caller.ts';
 import type { Store } from '../../store/connection.ts';
 import { readDeclaration } from '../../store/markets.ts';
 import { mayRead } from '../../store/reads.ts';
 import type { OptionalPlans } from '../../store/transaction.ts';
-import type { WriteRules } from '../insurance.ts';
-import { patchRates } from '../patch/patch-rates.ts';
 
-export const writeRules: WriteRules = {
-  patchRates,
-  withoutStaleTexts,
-  dropOutdatedTexts,
-  listMarketMoves,
-  findOptionalPlans,
-};
-
-async function findOptionalPlans(
+/**
+ * An organization can declare which plans a market must have to be complete. Adding or removing a plan would contradict
+ * that list. This returns the plans that the transaction must therefore mark as optional in it.
+ */
+export async function findOptionalPlans(
   store: Store,
   caller: Caller,
   moves: readonly MarketMove[],

@@ -38,8 +38,6 @@ export interface DocumentationOptions {
   readonly frameOrigins?: readonly string[];
   /** If false, insurance quotes are left out of both Swagger UI and the explorer. */
   readonly hasInsurance?: boolean;
-  /** The counties' names, for the explorer. */
-  readonly countiesFile?: URL;
   readonly logger: { warn(fields: object, message: string): void };
 }
 
@@ -50,6 +48,7 @@ const explorerHtml = new URL('../../../web/index.html', import.meta.url);
 /** Static files: the URL path, the module to read, the media type, and for a page, its Content-Security-Policy. */
 const files: readonly (readonly [path: string, module: string, mediaType: string, policy?: string])[] = [
   ['/plan.schema.json', '../../es/generated/plan.schema.json', 'application/schema+json'],
+  ['/explore/counties.json', '../../plan/places/generated/counties.json', 'application/json'],
   ['/docs/initializer.js', './initializer.js', 'text/javascript'],
   ['/docs/swagger-ui-bundle.js', 'swagger-ui-dist/swagger-ui-bundle.js', 'text/javascript'],
   ['/docs/swagger-ui.css', 'swagger-ui-dist/swagger-ui.css', 'text/css'],
@@ -69,7 +68,7 @@ export async function readDocumentation(
 ): Promise<(protocol: ProtocolOptions) => AnyElysia> {
   // Written by the generator, which has checked the contract against the OpenAPI schema.
   const stored = (await Bun.file(contractJson).json()) as ContractDocument;
-  const { clientId, hasInsurance = true, countiesFile } = options;
+  const { clientId, hasInsurance = true } = options;
   const contract = withProblems(withEmptyOptions(hasInsurance ? stored : withoutInsurance(stored)));
   const scopes = listScopes(contract);
   const { html, script } = await createPage(contract, { clientId, scopes });
@@ -122,8 +121,6 @@ export async function readDocumentation(
       }),
     )),
   ];
-  if (countiesFile !== undefined)
-    documents.push(fixed('/explore/counties.json', 'application/json', represent(await read(countiesFile))));
   return (protocol) =>
     new Elysia({ strictPath: true })
       .use(createRedirect('/', '/docs', protocol))

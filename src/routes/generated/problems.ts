@@ -49,7 +49,7 @@ export const problems = {
     type: 'urn:planbase:problem:insurance-off',
     status: 403,
     title: 'Quoting is turned off',
-    detail: 'Ask the operator to set `INSURANCE=on`.',
+    detail: 'Ask the operator to run Planbase with quotes.',
   },
   'not-found': {
     type: 'urn:planbase:problem:not-found',

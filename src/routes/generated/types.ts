@@ -6293,7 +6293,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The token does not allow this request, or the request needs quoting and the server has `INSURANCE=off`. */
+        /** @description The token does not allow this request, or the request needs quotes, which are turned off or not installed. */
         ForbiddenOrOff: {
             headers: {
                 /** @description The scope that is missing (RFC 6750). */

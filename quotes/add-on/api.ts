@@ -1,0 +1,3 @@
+import type { LoadQuoting } from '../../add-on/api.ts';
+
+export const loadQuoting: LoadQuoting | undefined = () => import('../handlers/on.ts');
