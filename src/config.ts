@@ -1,4 +1,5 @@
 import { isFileSetting, withFiles } from './config/files.ts';
+import { findSettingsWithoutQuotes } from './config/quote-settings.ts';
 import { findConflicts, findDangers, minBodiesBytes } from './config/rules.ts';
 import { withoutServiceLinks } from './config/service-links.ts';
 import type { Setting } from './config/setting.ts';
@@ -51,6 +52,7 @@ export function readConfig(
     marketBytes: isSmall ? values.marketBytes / 2 : values.marketBytes,
   };
   if (mistakes.length === 0) mistakes.push(...findConflicts(config));
+  mistakes.push(...findSettingsWithoutQuotes(env));
   if (mistakes.length > 0) throw new Error(`Some settings are invalid:\n  ${mistakes.join('\n  ')}`);
   return config;
 }

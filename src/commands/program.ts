@@ -1,9 +1,12 @@
 import manifest from '../../package.json' with { type: 'json' };
 import type { Environment } from '../config.ts';
 import { toReason } from '../lib/error-reason.ts';
+import { hasQuotes } from '../lib/has-quotes.ts';
 import { hidePasswords } from '../lib/hide-passwords.ts';
+import { sayNeedsQuotes } from '../lib/not-installed.ts';
 import { checkTestDay } from '../lib/test-day.ts';
 import { type Command, type Commands, exitCodes, UsageError } from './command.ts';
+import { quoteCommandNames } from './groups.ts';
 import { toDescription, toHelp, toOverview } from './help.ts';
 
 export interface Program {
@@ -30,6 +33,7 @@ export async function runProgram(
     return print(JSON.stringify(commands.map(toDescription), null, 2));
   }
   if (name === undefined) return refuse(await overview(program));
+  if (!hasQuotes && quoteCommandNames.includes(name)) return refuse(sayNeedsQuotes(`The command ${name}`));
   const load = Object.hasOwn(program.commands, name) ? program.commands[name] : undefined;
   if (load === undefined) return refuse(`Unknown command: ${name}.\n\n${await overview(program)}`);
   const command = await load();
