@@ -2,12 +2,15 @@
 import { check } from 'k6';
 import exec from 'k6/execution';
 import type { Options } from 'k6/options';
-import { createQuote } from './lib/api.ts';
+import type { components } from '../src/routes/generated/types.ts';
 import { createBase, timeouts } from './lib/lifecycle.ts';
 import { makePlan } from './lib/plans.ts';
+import { readJson, send } from './lib/request.ts';
 import { atRate } from './lib/settings.ts';
 
 export { removePlans as teardown } from './lib/lifecycle.ts';
+
+type Schemas = components['schemas'];
 
 const county = '48201';
 const planYear = 2026;
@@ -32,6 +35,11 @@ export const setup = () =>
       { ratingArea: 10, counties: [county], prices: { 0: 250 + number, 21: 350 + number, 50: 700 + number } },
     ],
   }));
+
+/** Returns undefined if the request failed. */
+function createQuote(body: Schemas['QuoteRequest']): Schemas['Quote'] | undefined {
+  return readJson(send('POST', '/v1/quotes', { name: 'quote', expected: [200], body }));
+}
 
 export default function (): void {
   const turn = exec.scenario.iterationInTest;

@@ -7,6 +7,8 @@ import type { Command } from '../src/commands/command.ts';
 import { groupCommands } from '../src/commands/groups.ts';
 import { toHelp } from '../src/commands/help.ts';
 import { loadAll } from '../src/commands/program.ts';
+import { hasQuotes } from '../src/lib/has-quotes.ts';
+import { sayNeedsQuotes } from '../src/lib/not-installed.ts';
 import { writeOrCheck } from './stale-files.ts';
 
 // The list of commands and their help depend on the environment in which they are loaded.
@@ -16,6 +18,12 @@ const { serviceCommands } = await import('../src/commands/all.ts');
 const { devCommands } = await import('./commands/all.ts');
 
 const path = 'docs/reference/commands.md';
+
+// The page also describes the commands of quotes. The other generated files can be written without them.
+if (!hasQuotes) {
+  console.error(`Skipped ${path}. ${sayNeedsQuotes('Generating it')}`);
+  process.exit(0);
+}
 
 const head = `# Commands
 <!-- Generated from the commands' help by npm run generate. -->

@@ -11,7 +11,7 @@ export const examples = defineCommand(
   'load the example plans',
   {
     purpose:
-      'Writes the sample plan of the eight queries and a fictional market, for the organization example.com. ' +
+      'Writes the sample plan of the eight queries, for the organization example.com. Quotes add a fictional market. ' +
       'It refuses a store that has any other plans. To send the queries, run console --examples.',
     options: { token: apiOptions.token },
     examples: ['examples'],

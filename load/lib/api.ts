@@ -90,11 +90,6 @@ export function searchPlans(parameters: string): string {
   return send('GET', path, { name: 'search', expected: [200] }).body ?? '';
 }
 
-/** Quotes the organization's plans. Returns undefined if the request failed. */
-export function createQuote(body: Schemas['QuoteRequest']): Schemas['Quote'] | undefined {
-  return readJson(send('POST', '/v1/quotes', { name: 'quote', expected: [200], body }));
-}
-
 /** Imports plans, and throws if not all were written. */
 export function importPlans(plans: readonly Plan[]): Written[] {
   const results = sendLines('import', plans);

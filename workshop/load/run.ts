@@ -1,10 +1,12 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
+import { addedLoadFolders } from '#add-on/workshop.ts';
 import { milliseconds } from '../../load/runner/durations.ts';
 import type { Api } from '../../local/api.ts';
 import { type Control, tryConnect } from '../../local/control.ts';
 import type { Instance } from '../../local/instance.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { sayNeedsQuotes } from '../../src/lib/not-installed.ts';
 import { unlessAborted } from '../../src/lib/terminal/interrupt.ts';
 import { seconds } from '../../src/lib/terminal/print.ts';
 import { type Compared, comparePlans } from '../journal/plans.ts';
@@ -19,7 +21,7 @@ const maxPrinted = 20;
 const indexedWithinMs = 120_000;
 
 interface LoadRequest {
-  /** Name of the script in load/, without `.ts`. */
+  /** Name of the script, without `.ts`. */
   readonly script: string;
   readonly api: Api;
   /** The organization that owns the plans. */
@@ -58,7 +60,7 @@ export async function runLoad(
   const acknowledged = new Acknowledged();
   try {
     const runner = chooseRunner(instance);
-    console.log(`${runner.name} runs load/${request.script}.ts against ${api.url}.`);
+    console.log(`${runner.name} runs ${relative(instance.root, script)} against ${api.url}.`);
     const readCpuUse = control && admin && (await startCpuMeter(control, admin));
     const begin = performance.now();
     const child = Bun.spawn([...runner.command, '--out', `json=${points}`, script], {
@@ -113,12 +115,16 @@ export async function runLoad(
 }
 
 function scriptPath({ root }: Instance, name: string): string {
-  const folder = join(root, 'load');
-  const names = readdirSync(folder)
-    .flatMap((file) => (file.endsWith('.ts') ? file.slice(0, -3) : []))
-    .sort();
-  if (names.includes(name)) return join(folder, `${name}.ts`);
-  throw new ExplainedError(`Unknown load script: ${name}. Choose from ${names.join(', ')}.`);
+  const paths = ['load', ...addedLoadFolders].flatMap((folder) =>
+    readdirSync(join(root, folder)).flatMap((file) => (file.endsWith('.ts') ? join(root, folder, file) : [])),
+  );
+  const toName = (path: string) => basename(path, '.ts');
+  const found = paths.find((path) => toName(path) === name);
+  if (found !== undefined) return found;
+  if (name === 'quotes') throw new ExplainedError(sayNeedsQuotes('This load script'));
+  throw new ExplainedError(
+    `Unknown load script: ${name}. Choose from ${paths.map(toName).sort().join(', ')}.`,
+  );
 }
 
 function chooseRunner({ root }: Instance): { readonly name: string; readonly command: readonly string[] } {

@@ -1,17 +1,16 @@
-import type { Examples } from '../../add-on/examples.ts';
-import { writeExamples } from '../../cli/examples.ts';
+import type { ExampleMarket } from '../../add-on/example-market.ts';
+import { toOrg, writeExamples } from '../../cli/examples.ts';
 import { program } from '../../src/lib/terminal/program.ts';
-import { exampleState, exampleYears } from '../cli/examples/market.ts';
-import { exampleQuote, listExamples, markExamples, writeExampleMarket } from '../cli/examples/write.ts';
+import { exampleState, exampleYears, makeExampleMarket } from '../cli/examples/market.ts';
+import { exampleQuote, markExamples, writeExampleMarket } from '../cli/examples/write.ts';
 
-export const examples: Examples | undefined = {
-  list: listExamples,
+export const exampleMarket: ExampleMarket | undefined = {
+  list: (target) => makeExampleMarket(toOrg(target)),
   async write(target, signal) {
     await writeExamples(target, signal);
     await writeExampleMarket(target, signal);
   },
-  // Stored examples may lack the mark that keeps them from passing for real plans.
-  mark: markExamples,
+  markAsFictional: markExamples,
   listNextSteps(apiUrl, isPublic) {
     const authorization = isPublic ? '' : ` -H "Authorization: Bearer $(${program} token)"`;
     const body = JSON.stringify(exampleQuote);
