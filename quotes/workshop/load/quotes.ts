@@ -2,13 +2,13 @@
 import { check } from 'k6';
 import exec from 'k6/execution';
 import type { Options } from 'k6/options';
-import type { components } from '../src/routes/generated/types.ts';
-import { createBase, timeouts } from './lib/lifecycle.ts';
-import { makePlan } from './lib/plans.ts';
-import { readJson, send } from './lib/request.ts';
-import { atRate } from './lib/settings.ts';
+import { createBase, timeouts } from '../../../load/lib/lifecycle.ts';
+import { makePlan } from '../../../load/lib/plans.ts';
+import { readJson, send } from '../../../load/lib/request.ts';
+import { atRate } from '../../../load/lib/settings.ts';
+import type { components } from '../../../src/routes/generated/types.ts';
 
-export { removePlans as teardown } from './lib/lifecycle.ts';
+export { removePlans as teardown } from '../../../load/lib/lifecycle.ts';
 
 type Schemas = components['schemas'];
 
