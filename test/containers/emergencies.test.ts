@@ -59,8 +59,11 @@ async function createPlan(): Promise<string> {
 }
 
 async function rollBack(primary: string): Promise<void> {
-  await follow('upgrade', 'Roll back', '**With Compose,**');
-  await site.shell(readBlock('upgrade', 'Roll back', 'Only if').replace(' redis ', ` ${primary} `));
+  // The daily backup stands in for the one from before the upgrade.
+  const read = (words: string) =>
+    readBlock('upgrade', 'Go back by the backup', words).replace('before-upgrade', 'planbase');
+  await site.shell(read('**With Compose,**'));
+  await site.shell(read('Only if').replace(' redis ', ` ${primary} `));
 }
 
 /** Checks that the store and then the search have the first plan, and not the second. */

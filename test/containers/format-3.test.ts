@@ -20,9 +20,9 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
   const site = await prepareInstallation(engine, {
     COMPOSE_FILE: `es-cluster.yml:compose.yml:dev-issuer.yml:redis-replicas.yml:${standIns}`,
   });
-  const read = (heading: string, words: string) => readBlock('upgrade', heading, words).replace('sudo ', '');
   const follow = (heading: string, words: string, end = '') =>
-    site.shell(read(heading, words).trimEnd() + end);
+    site.shell(readBlock('upgrade-from-1', heading, words).replace('sudo ', '').trimEnd() + end);
+  const readWayBack = (words: string) => readBlock('upgrade', 'Go back by the backup', words);
   const versioned = [...imageSources, 'compose/redis', 'compose/redis-replicas.yml'];
   const sources = versioned.join(' ');
   const current = versioned.filter((path) => existsSync(path)).join(' ');
@@ -73,10 +73,10 @@ test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from t
   expect(await site.listLost()).toEqual([]);
 
   await checkOut('old');
-  await follow('Go back to 1.7.2', '**With Compose,**');
+  await site.shell(readWayBack('**With Compose,**'));
   await follow('Unlock Redis replicas for 1.7.2', 'With Compose');
   const primary = await site.findPrimary();
-  await site.shell(read('Go back to 1.7.2', 'Only if that succeeds').replace('-T redis ', `-T ${primary} `));
+  await site.shell(readWayBack('Only if that succeeds').replace('-T redis ', `-T ${primary} `));
   await expectStore('3', [kept]);
   await organizations.expectUnchanged('released');
   // The history would otherwise have the later plan, which `recover` would report as lost.

@@ -1,4 +1,4 @@
-/** The steps of "From 1.7.2" in docs/operate/upgrade.md, and the way back, with real processes of both versions. */
+/** The upgrade of docs/operate/upgrade-from-1.md, and the way back, with real processes of both versions. */
 import { beforeAll, describe, expect, test } from 'bun:test';
 import { join } from 'node:path';
 import { readFormat } from '../../src/store/upgrade.ts';

@@ -6,7 +6,7 @@ import type { Stack } from '../support/stack.ts';
 
 /** Deletes a store's keys and indices with the commands of the manual's way back. */
 export async function deleteStore({ names, redis }: Stack, redisUrl = redis.url): Promise<void> {
-  const commands = readBlock('upgrade', 'Go back to 1.7.2', '**With systemd,**')
+  const commands = readBlock('upgrade', 'Go back by the backup', '**With systemd,**')
     .replaceAll('planbase', names.scope)
     .replaceAll('redis-cli', `redis-cli --no-auth-warning -u ${redisUrl}`);
   const child = Bun.spawn(['bash', '-euo', 'pipefail', '-c', commands], {
