@@ -3,12 +3,12 @@
  * it also matches companies' own sheets.
  */
 
-import { recognize } from '../../../quotes/plan-files/cms/kinds.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { findSaved } from '../../columns/corrections.ts';
 import { textOf } from '../../sheets/row.ts';
 import { explainQuotedLines } from '../../sheets/stray-quotes.ts';
 import type { Table } from '../../sheets/table.ts';
+import { recognize } from '../cms/kinds.ts';
 import { findHeaderFaults, readHeader } from '../table/columns.ts';
 import { findRateHeader, isRateColumn } from '../table/premium-table.ts';
 import { isSerffTemplate } from '../unread-layouts.ts';

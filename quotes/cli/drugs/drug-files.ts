@@ -1,11 +1,11 @@
 /** Tells drug lists and RxTerms from the other files of an import, by their content. */
 import { basename } from 'node:path';
+import { beginningBytes, nameOtherFile } from '../../../files/drugs/other-files.ts';
 import { openZip } from '../../../files/sheets/zip.ts';
 import { type Chunks, peek, toUtf8 } from '../../../files/text/decode.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import type { ListFile } from './collect.ts';
 import { type DrugOptions, type DrugSource, type DrugTarget, importDrugs } from './import-drugs.ts';
-import { beginningBytes, nameOtherFile } from './other-files.ts';
 import { findRxTermsDelimiter, type NamesFile } from './rxterms.ts';
 
 const drugsJson = /^\s*\[\s*\{\s*"(?:rxnorm_id|drug_name|plans)"\s*:|^\s*\[\s*\{[^{}]*"rxnorm_id"\s*:/;

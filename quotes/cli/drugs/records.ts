@@ -1,10 +1,10 @@
 /** Streams the records of a `drugs.json`, as CMS specifies it in CMSgov/QHP-provider-formulary-APIs. */
 
+import { beginningBytes, nameOtherFile } from '../../../files/drugs/other-files.ts';
 import { type Chunks, peek, toUtf8 } from '../../../files/text/decode.ts';
 import { splitJson } from '../../../files/text/split-json.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import type { Terms } from '../../rules/drugs/lists.ts';
-import { beginningBytes, nameOtherFile } from './other-files.ts';
 
 /** A drug in 50,000 plans. */
 const maxRecordBytes = 16 * 2 ** 20;

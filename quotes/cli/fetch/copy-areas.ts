@@ -1,8 +1,8 @@
 /** Copies a user's table of rating areas, so that a folder can be updated on a machine that lacks the file. */
 
+import { recognize } from '../../../files/plans/cms/kinds.ts';
 import { openTables } from '../../../files/sheets/table.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import { recognize } from '../../plan-files/cms/kinds.ts';
 import { visitRows } from '../../plan-files/cms/rows.ts';
 
 /** The folder is public, so the copy has no other columns. */

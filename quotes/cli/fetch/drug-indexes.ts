@@ -1,6 +1,7 @@
 /** Follows the insurers' indexes to their `drugs.json` files. Third parties write these URLs and what is behind them. */
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { recognize } from '../../../files/plans/cms/kinds.ts';
 import { readRows } from '../../../files/sheets/header.ts';
 import { textOf } from '../../../files/sheets/row.ts';
 import { openTables } from '../../../files/sheets/table.ts';
@@ -10,7 +11,6 @@ import { toReason } from '../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { hidePasswords } from '../../../src/lib/hide-passwords.ts';
-import { recognize } from '../../plan-files/cms/kinds.ts';
 import { getOrAdd } from '../../plan-files/cms/values.ts';
 import type { ListFile } from '../drugs/collect.ts';
 import { toListFile } from '../drugs/drug-files.ts';

@@ -1,9 +1,9 @@
+import { recognize } from '../../../files/plans/cms/kinds.ts';
 import { readBatches } from '../../../files/sheets/header.ts';
 import { textOf } from '../../../files/sheets/row.ts';
 import { openTables } from '../../../files/sheets/table.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { states as stateNames, toState } from '../../../src/plan/states.ts';
-import { recognize } from '../../plan-files/cms/kinds.ts';
 import { getOrAdd } from '../../plan-files/cms/values.ts';
 import type { FileSet } from './sources.ts';
 

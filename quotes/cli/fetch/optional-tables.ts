@@ -1,6 +1,7 @@
 /** Finds optional tables that cannot be read. They count as missing, so that they do not stop the plans. */
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { type CmsFile, type CmsKind, recognize } from '../../../files/plans/cms/kinds.ts';
 import { readBatches } from '../../../files/sheets/header.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
 import { openTables } from '../../../files/sheets/table.ts';
@@ -9,7 +10,6 @@ import { type NamedFile, nameOf } from '../../../files/text/decode.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { requireColumns } from '../../plan-files/cms/choose-files.ts';
 import { findPlanYear } from '../../plan-files/cms/crosswalk.ts';
-import { type CmsFile, type CmsKind, recognize } from '../../plan-files/cms/kinds.ts';
 
 type Kind = CmsKind['name'];
 

@@ -1,5 +1,7 @@
 /** Reads rows of the Benefits and Cost Sharing file. */
 
+import type { CmsColumns } from '../../../files/plans/cms/columns.ts';
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import type { Finding } from '../../../files/plans/layout.ts';
 import {
   type Limit,
@@ -20,8 +22,6 @@ import {
 import type { Price } from '../../../src/plan/care/cost-sharing.ts';
 import { assignCodes, toServiceCode } from '../../../src/plan/care/service-codes.ts';
 import { type BenefitDraft, present } from '../../../src/plan/rates/make.ts';
-import type { CmsColumns } from './columns.ts';
-import type { CmsFile } from './kinds.ts';
 import { readName } from './values.ts';
 
 /** Returns the columns with the price of a benefit in a network tier. */

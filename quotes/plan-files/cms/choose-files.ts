@@ -1,7 +1,7 @@
+import { normalize } from '../../../files/plans/cms/columns.ts';
+import type { CmsFile, CmsKind } from '../../../files/plans/cms/kinds.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import { normalize } from './columns.ts';
-import type { CmsFile, CmsKind } from './kinds.ts';
 
 export interface PremiumFiles {
   readonly rates: CmsFile;

@@ -1,8 +1,8 @@
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import type { Item, Renewal } from '../../../files/plans/layout.ts';
 import { readWhole } from '../../../files/sheets/cells.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import type { CmsFile } from './kinds.ts';
 import { type States, visitRows } from './rows.ts';
 import { getOrAdd, readFullZipCode, requireCounty, stateOfPlan, toCurrentCodes } from './values.ts';
 

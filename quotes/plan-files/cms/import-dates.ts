@@ -1,9 +1,10 @@
 /** Finds how recent the files of each state and year are. */
+
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readDay, readYear, saysNothing } from '../../../files/sheets/cells.ts';
 import { american, type Notation, NotationFinder } from '../../../files/sheets/notation.ts';
 import { type TableRow, textOf } from '../../../files/sheets/row.ts';
 import { describe } from '../../../files/sheets/unreadable.ts';
-import type { CmsFile } from './kinds.ts';
 import { getOrAdd, readState, stateOfPlan } from './values.ts';
 
 interface Dated {

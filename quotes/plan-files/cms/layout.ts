@@ -1,3 +1,4 @@
+import { type CmsFile, recognize } from '../../../files/plans/cms/kinds.ts';
 import type { Layout } from '../../../files/plans/layout.ts';
 import { cmsReason } from '../../../files/plans/revisions.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
@@ -5,7 +6,6 @@ import { Landscape } from '../landscape/landscape.ts';
 import { chooseCmsFiles } from './choose-files.ts';
 import { readCrosswalk } from './crosswalk.ts';
 import { ImportDates } from './import-dates.ts';
-import { type CmsFile, recognize } from './kinds.ts';
 import { readPlans } from './plans.ts';
 import { visitRows } from './rows.ts';
 import { readStoredPremiums } from './stored-premiums.ts';

@@ -1,6 +1,6 @@
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readAddress } from '../../../files/sheets/cells.ts';
 import { IssuerIndex } from './issuer-index.ts';
-import type { CmsFile } from './kinds.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 
 export type Networks = IssuerIndex<{ directory?: string }>;

@@ -1,5 +1,6 @@
 /** Joins the Plan Attributes file with the files that belong to it. */
 
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import type { Item, ListedPlan, Listing, ReadOptions } from '../../../files/plans/layout.ts';
 import type { StatedPlan } from '../../../files/plans/stated-plan.ts';
 import { readYear } from '../../../files/sheets/cells.ts';
@@ -13,7 +14,6 @@ import { select } from '../../../src/plan/selection.ts';
 import { applyCaps, Benefits, checkPriceColumns } from './benefits.ts';
 import type { CmsFiles } from './choose-files.ts';
 import { Gaps } from './gaps.ts';
-import type { CmsFile } from './kinds.ts';
 import { type Networks, readNetworks } from './networks.ts';
 import { type CmsPlan, readPlan } from './plan.ts';
 import { CmsPremiums } from './premiums.ts';

@@ -2,13 +2,13 @@
  * Reads the federal Rate file, which has premiums by age, or by family tier (a type of household, such as a couple).
  */
 
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readAmount, readDay, readRatingArea, readWhole, readYear } from '../../../files/sheets/cells.ts';
 import type { Notation } from '../../../files/sheets/notation.ts';
 import type { Row } from '../../../files/sheets/row.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
 import { type FamilyTier, familyTiers } from '../../../src/plan/rating/household.ts';
 import { ageBands } from '../../../src/plan/rating/premium.ts';
-import type { CmsFile } from './kinds.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 import { getOrAdd, readName } from './values.ts';
 

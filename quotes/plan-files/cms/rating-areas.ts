@@ -4,10 +4,10 @@
  * list of plans and prices by county.
  */
 
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readRatingArea } from '../../../files/sheets/cells.ts';
 import type { Row, UnreadableCell } from '../../../files/sheets/row.ts';
 import { counties } from '../../../src/plan/places/counties.ts';
-import type { CmsFile } from './kinds.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 import {
   getOrAdd,

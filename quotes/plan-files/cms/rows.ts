@@ -1,3 +1,4 @@
+import { type CmsFile, recognize } from '../../../files/plans/cms/kinds.ts';
 import type { Finding, ReadOptions } from '../../../files/plans/layout.ts';
 import { toDoubt } from '../../../files/sheets/doubts.ts';
 import { findNotation, readBatches } from '../../../files/sheets/header.ts';
@@ -6,7 +7,6 @@ import { type Cell, Row, type TableRow, textOf, type UnreadableCell } from '../.
 import type { Table } from '../../../files/sheets/table.ts';
 import { describe } from '../../../files/sheets/unreadable.ts';
 import { toState } from '../../../src/plan/states.ts';
-import { type CmsFile, recognize } from './kinds.ts';
 import { readState, stateOfPlan } from './values.ts';
 
 /** Yields what is wrong with a file while it reads it, and returns what the file says. */

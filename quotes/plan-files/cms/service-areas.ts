@@ -1,7 +1,7 @@
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readYesNo } from '../../../files/sheets/cells.ts';
 import type { Row } from '../../../files/sheets/row.ts';
 import { IssuerIndex } from './issuer-index.ts';
-import type { CmsFile } from './kinds.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 import { readFullZipCode, requireCounty, toCurrentCodes } from './values.ts';
 

@@ -1,7 +1,7 @@
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import type { Item } from '../../../files/plans/layout.ts';
 import { readCounty, readNumber, readZipCode } from '../../../files/sheets/cells.ts';
 import { stateOfCounty } from '../../../src/plan/places/counties.ts';
-import type { CmsFile } from './kinds.ts';
 import { type States, visitRows } from './rows.ts';
 import { getOrAdd, toCurrentCodes } from './values.ts';
 

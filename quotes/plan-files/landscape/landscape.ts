@@ -1,5 +1,6 @@
 /** Parses CMS's landscape file, which has a row of prices for each plan and county. Equal rows are kept once. */
 
+import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readAmount, readRatingArea, readShare, readYear } from '../../../files/sheets/cells.ts';
 import { squash } from '../../../files/sheets/header.ts';
 import type { Notation } from '../../../files/sheets/notation.ts';
@@ -7,7 +8,6 @@ import { type Cell, nameTable, type Row, type TableRow, textOf } from '../../../
 import { splitVariant } from '../../../src/plan/id.ts';
 import { toMetal } from '../../../src/plan/kind.ts';
 import { toCents } from '../../../src/plan/money.ts';
-import type { CmsFile } from '../cms/kinds.ts';
 import { getOrAdd, readName, readState, requireCounty, toCurrentCodes } from '../cms/values.ts';
 import { findValueColumns, type ValueColumn } from './columns.ts';
 

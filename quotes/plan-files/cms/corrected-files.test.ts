@@ -1,8 +1,8 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
-import { toRow, writeLandscape } from '../../quotes/plan-files/landscape/landscape.fixture.ts';
-import { MemoryStore } from './store.fixture.ts';
+import { MemoryStore } from '../../../files/plans/store.fixture.ts';
+import { toRow, writeLandscape } from '../landscape/landscape.fixture.ts';
+import { writeMarket } from './market.fixture.ts';
 
 const some = (...values) => fc.constantFrom(...values);
 const terms = {

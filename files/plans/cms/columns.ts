@@ -1,4 +1,4 @@
-import { squash } from '../../../files/sheets/header.ts';
+import { squash } from '../../sheets/header.ts';
 
 /** Parts of names as earlier years and state-based exchanges write them, and as the federal files do today. */
 const spellings = [

@@ -1,6 +1,6 @@
-import { findHeader, type Header } from '../../../files/sheets/header.ts';
-import type { Row, TableRow } from '../../../files/sheets/row.ts';
-import type { Table } from '../../../files/sheets/table.ts';
+import { findHeader, type Header } from '../../sheets/header.ts';
+import type { Row, TableRow } from '../../sheets/row.ts';
+import type { Table } from '../../sheets/table.ts';
 import { CmsColumns, listNames, normalize } from './columns.ts';
 
 /**

@@ -4,14 +4,20 @@
  */
 
 import { compareMarket } from '#add-on/import-checks.ts';
-import { toObjectId } from '../../src/plan/id.ts';
-import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
-import type { Plan } from '../../src/plan/types.ts';
-import { type Decision, type Note, type Rules, type StoredPlans, toLabel } from './decision.ts';
-import type { Scope } from './declarations.ts';
-import { findLostEdits, listOverwritten } from './edits.ts';
-import type { Finding, Listing, MarketFact, Origin } from './layout.ts';
-import type { StatedPlan } from './stated-plan.ts';
+import {
+  type Decision,
+  type Note,
+  type Rules,
+  type StoredPlans,
+  toLabel,
+} from '../../../files/plans/decision.ts';
+import type { Scope } from '../../../files/plans/declarations.ts';
+import { findLostEdits, listOverwritten } from '../../../files/plans/edits.ts';
+import type { Finding, Listing, MarketFact, Origin } from '../../../files/plans/layout.ts';
+import type { StatedPlan } from '../../../files/plans/stated-plan.ts';
+import { toObjectId } from '../../../src/plan/id.ts';
+import { countsTowardBenchmark, findKind } from '../../../src/plan/kind.ts';
+import type { Plan } from '../../../src/plan/types.ts';
 
 const maxDoubts = 10;
 

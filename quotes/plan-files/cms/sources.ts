@@ -5,15 +5,7 @@
  * check compares the plans with CMS's landscape file, its list of plans and prices by county.
  */
 
-import { checkMarkets, type Difference } from '../../quotes/plan-files/landscape/check.ts';
-import type { MarketComparison } from '../../quotes/plan-files/landscape/compare-market.ts';
-import { QuotedPlans } from '../../quotes/plan-files/landscape/quoted-plans.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { inGroups } from '../../src/lib/groups.ts';
-import { findKind } from '../../src/plan/kind.ts';
-import { type Fingerprints, listedVariants } from '../../src/plan/rating/fingerprint.ts';
-import type { Plan } from '../../src/plan/types.ts';
-import { type Decision, isWritten, maxConcurrent, type StoredPlans } from './decision.ts';
+import { type Decision, isWritten, maxConcurrent, type StoredPlans } from '../../../files/plans/decision.ts';
 import {
   type Declaration,
   listQuotingMarkets,
@@ -21,10 +13,18 @@ import {
   type Sources,
   toMarketPath,
   toSourceWithdrawal,
-} from './declarations.ts';
-import { areOutdatedByEdits } from './declare.ts';
-import type { Finding, Origin } from './layout.ts';
-import { isFromCms } from './series.ts';
+} from '../../../files/plans/declarations.ts';
+import { areOutdatedByEdits } from '../../../files/plans/declare.ts';
+import type { Finding, Origin } from '../../../files/plans/layout.ts';
+import { isFromCms } from '../../../files/plans/series.ts';
+import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { inGroups } from '../../../src/lib/groups.ts';
+import { findKind } from '../../../src/plan/kind.ts';
+import { type Fingerprints, listedVariants } from '../../../src/plan/rating/fingerprint.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { checkMarkets, type Difference } from '../landscape/check.ts';
+import type { MarketComparison } from '../landscape/compare-market.ts';
+import { QuotedPlans } from '../landscape/quoted-plans.ts';
 
 interface Market {
   readonly name: MarketName;

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
-import { toRow, writeLandscape } from '../../quotes/plan-files/landscape/landscape.fixture.ts';
-import { MemoryStore } from './store.fixture.ts';
+import { MemoryStore } from '../../../files/plans/store.fixture.ts';
+import { toRow, writeLandscape } from '../landscape/landscape.fixture.ts';
+import { writeMarket } from './market.fixture.ts';
 
 const plans = [{ number: 1 }, { number: 2 }];
 const raised = plans.map((plan) => ({ ...plan, rate: 420 }));
