@@ -1,8 +1,11 @@
 /** What `import` and `publish` share: which files to read, and how. */
+
 import { existsSync, statSync } from 'node:fs';
+import { readCmsFiles } from '#add-on/cms-files.ts';
 import type { StepOptions } from '../../files/plans/steps.ts';
 import type { Options, Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { sayNeedsQuotes } from '../../src/lib/not-installed.ts';
 import { encodingOption, readEncoding } from '../encoding.ts';
 import { userPath } from '../user-path.ts';
 import type { Reading } from './options.ts';
@@ -27,7 +30,13 @@ export const readingOptions = {
   'plan-in-every-row': { text: 'Reject a table that has rows without a plan ID.' },
 } as const satisfies Options;
 
+/** The options that apply only to CMS's files and drug lists. */
+const optionsOfQuotes = ['year', 'extract', 'list-outliers'] as const;
+
 export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 'signal'> {
+  const ofQuotes = optionsOfQuotes.find((option) => values[option]);
+  if (ofQuotes !== undefined && readCmsFiles === undefined)
+    throw new ExplainedError(sayNeedsQuotes(`--${ofQuotes}`));
   if (values.extract && values['whole-market'])
     throw new ExplainedError('Give --extract or --whole-market, not both.');
   if (values.year !== undefined && !/^20\d\d$/.test(values.year))
@@ -43,6 +52,11 @@ export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 
     extract: values.extract,
     wholeMarket: values['whole-market'],
   };
+}
+
+/** For files without a drug list. */
+export function refuseYear({ year }: Pick<Reading, 'year'>): void {
+  if (year !== undefined) throw new ExplainedError('--year works only with drug lists.');
 }
 
 export const toStepOptions = (org: string, reading: Reading): Omit<StepOptions, 'stored' | 'rules'> => ({

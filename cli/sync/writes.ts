@@ -5,7 +5,7 @@ import { toPlanId } from '../../files/plans/whole-plan.ts';
 import { Batcher, type Unit } from '../../files/writes/batcher.ts';
 import type { Send } from '../../files/writes/send.ts';
 import { type Fault, type Item, type Terms, toWrite } from '../../files/writes/transact.ts';
-import { getOrAdd } from '../../quotes/plan-files/cms/values.ts';
+import { getOrAdd } from '../../src/lib/get-or-add.ts';
 import { pack, unpack } from '../packed.ts';
 
 interface PackedWrite {

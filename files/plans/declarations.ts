@@ -11,7 +11,7 @@ import { stateOfCounty } from '../../src/plan/places/counties.ts';
 import { listSoldCounties } from '../../src/plan/rates/stated-rates.ts';
 import type { MarketName, Plan } from '../../src/plan/types.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import type { MarketFact, Renewal } from './layout.ts';
+import type { MarketFact, Renewal } from './market-facts.ts';
 
 export type MarketDeclaration = components['schemas']['MarketDeclaration'];
 type Part<Name extends keyof MarketDeclaration> = NonNullable<MarketDeclaration[Name]>;

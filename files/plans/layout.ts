@@ -1,14 +1,15 @@
 /** The interface of a file layout, and the results of reading one. */
 
-import type { ImportDates } from '../../quotes/plan-files/cms/import-dates.ts';
-import type { Landscape } from '../../quotes/plan-files/landscape/landscape.ts';
 import type { Selection } from '../../src/plan/selection.ts';
 import type { Plan, PlanInput } from '../../src/plan/types.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
 import type { PlanLine } from '../text/file-line.ts';
 import type { Problem } from '../writes/problem.ts';
+import type { Decision, Rules, StoredPlan, StoredPlans } from './decision.ts';
+import type { Declaration, Scope } from './declarations.ts';
 import type { DeletionEntry, PlanEntry } from './json/entries.ts';
+import type { MarketFact } from './market-facts.ts';
 import type { StatedPlan } from './stated-plan.ts';
 
 /** A kind of file, or several kinds that are read together, such as the CMS Public Use Files. */
@@ -28,12 +29,6 @@ export interface Layout {
    */
   read(tables: readonly Table[], options: ReadOptions): AsyncIterable<Item>;
 }
-
-/** The properties needed to look up a stored plan's rates. */
-export type StoredPlan = Pick<
-  Plan,
-  'objectId' | 'planYear' | 'state' | 'market' | 'metalLevel' | 'offeredTo' | 'attributes'
->;
 
 export interface ReadOptions {
   readonly org: string;
@@ -98,74 +93,50 @@ export type Finding =
     };
 
 /**
- * Marks the files as coming from CMS. This item is yielded first, and is filled in before the first plan is yielded.
+ * The plans of one insurer that differ from the landscape file. The import fails, but only after it has stored them.
  */
+export interface Difference {
+  readonly kind: 'difference';
+  readonly text: string;
+  readonly details: readonly string[];
+}
+
+/** Marks the files as coming from CMS. It precedes their plans and their facts about markets. */
 export interface Origin {
   readonly kind: 'origin';
-  readonly dates: ImportDates;
-  readonly landscapes: readonly Landscape[];
+  openMarkets(options: MarketOptions): ListedMarkets;
+}
+
+export interface MarketOptions {
+  readonly org: string;
+  readonly scope: Scope;
+  /** Undefined if the plans are only converted. */
+  readonly stored: StoredPlans | undefined;
+  /** How to change stored plans; undefined if they stay as they are. */
+  readonly rules: Rules | undefined;
+}
+
+/**
+ * What an import does besides when its files list whole markets: it compares them with the stored ones, withdraws the
+ * plans that they lack, and declares their source. `steps.ts` calls the methods in this order.
+ */
+export interface ListedMarkets {
   /**
-   * Set if the import has only landscape files. It is the error to show if no stored plan can be checked against them.
+   * Returns the notes about a market. All facts precede the first plan.
+   *
+   * @param decide finds what the import would do with a plan
    */
-  readonly refusal: string | undefined;
-}
-
-export type MarketFact = Listing | ZipCounties | Renewals;
-
-/** All plans that CMS files list for a state and year, including those that could not be read. */
-export interface Listing {
-  readonly kind: 'listing';
-  readonly state: string;
-  readonly planYear: number;
-  readonly plans: readonly ListedPlan[];
-  /** False if a row has no readable plan ID. */
-  readonly isComplete: boolean;
-  /**
-   * One function for each plan, which converts it early, so that the market can be compared before anything is written.
-   */
-  readonly readers: readonly (() => StatedPlan)[];
-}
-
-export interface ListedPlan {
-  readonly objectId: string;
-  /**
-   * How the plan enters the calculation of tax credits; undefined if it does not. If an unreadable cell leaves that
-   * open, the plan is assumed to count.
-   */
-  readonly benchmark: 'silver' | 'dental' | undefined;
-  /** The counties of its service area. Undefined for the whole state, and if they are not known. */
-  readonly counties: readonly string[] | undefined;
-}
-
-/** The FIPS codes of the counties of each ZIP code in a state, the one with the most land first. */
-interface ZipCounties {
-  readonly kind: 'zip-counties';
-  readonly state: string;
-  readonly counties: Readonly<Record<string, readonly string[]>>;
-}
-
-/** What becomes of last year's plans in a state. */
-interface Renewals {
-  readonly kind: 'renewals';
-  readonly state: string;
-  /** The year of the successors. */
-  readonly planYear: number;
-  readonly renewals: readonly Renewal[];
-}
-
-export interface Renewal {
-  /** Last year's federal (HIOS) plan ID, without a suffix such as `-01`. */
-  readonly from: string;
-  /** Undefined if the plan ends. */
-  readonly to: string | undefined;
-  /** The successor for members who age out of a catastrophic or child-only plan. */
-  readonly ageOffTo: string | undefined;
-  readonly county: string;
-  /** Undefined for the whole county. */
-  readonly zipCode: string | undefined;
-  /**
-   * `ReasonForCrosswalk`: 0 same id; 1 new id; 2 same product; 3, 6, 7 another product; 8 another insurer; 4, 5, 10
-   * ended.
-   */
-  readonly reason: number;
+  addFact(fact: MarketFact, decide: (plan: StatedPlan) => Promise<Decision>): Promise<Finding[]>;
+  /** Returns why the import is refused; undefined if no market would get worse. */
+  refuse(): string | undefined;
+  /** Counts the stored plans that the files lack. */
+  countAbsent(): number;
+  /** Whether the files have the whole market of this plan. */
+  isWhole(objectId: string): boolean;
+  /** Returns the requests that must clear markets' sources before the decision is carried out. */
+  addDecision(decision: Decision): Promise<Declaration[]>;
+  /** Decides about the stored plans that the files lack. */
+  withdrawAbsent(): AsyncIterable<Decision>;
+  /** Checks the markets, and returns what to say and to declare about them. */
+  end(): Promise<{ readonly findings: (Finding | Difference)[]; readonly declarations: Declaration[] }>;
 }

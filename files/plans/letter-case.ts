@@ -3,7 +3,7 @@
  * letter case. Otherwise, one `hmo` among many `HMO` would get its own entry in a facet.
  */
 
-import { getOrAdd } from '../../quotes/plan-files/cms/values.ts';
+import { getOrAdd } from '../../src/lib/get-or-add.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { type Cell, textOf } from '../sheets/row.ts';
 

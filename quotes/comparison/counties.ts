@@ -3,6 +3,7 @@
  * the same rule as quotes.
  */
 
+import { getOrAdd } from '../../src/lib/get-or-add.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import { stateOfCounty } from '../../src/plan/places/counties.ts';
@@ -12,7 +13,6 @@ import type { Market } from '../../src/plan/rating/market.ts';
 import { ageBands } from '../../src/plan/rating/premium.ts';
 import { listRatesIn, type PlanCard, type RateCard, toPlanCard } from '../../src/plan/rating/rate-card.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { getOrAdd } from '../plan-files/cms/values.ts';
 import { withoutMixing } from '../rules/quote/fictional.ts';
 import { findBenchmark } from '../rules/subsidy/benchmark.ts';
 import type { Move } from './moves.ts';

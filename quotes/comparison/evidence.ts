@@ -1,12 +1,12 @@
 /** Finds which of a plan's new values are confirmed by CMS's landscape file, its list of plans and prices by county. */
 
 import type { MarketName } from '../../files/plans/declarations.ts';
+import { getOrAdd } from '../../src/lib/get-or-add.ts';
 import { splitVariant, toShownId } from '../../src/plan/id.ts';
 import type { DeclaredPlans } from '../../src/plan/rating/declaration.ts';
 import { type Household, toHousehold } from '../../src/plan/rating/household.ts';
 import { priceHousehold, type Rates } from '../../src/plan/rating/premium.ts';
 import type { PlanCard } from '../../src/plan/rating/rate-card.ts';
-import { getOrAdd } from '../plan-files/cms/values.ts';
 import type { LimitColumn, ValueColumn } from '../plan-files/landscape/columns.ts';
 import { compareLimits, compareShares } from '../plan-files/landscape/compare-values.ts';
 import type { Landscape, LandscapePlan } from '../plan-files/landscape/landscape.ts';

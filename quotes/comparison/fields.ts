@@ -3,8 +3,8 @@
  * by walking the plans, so a new field is covered automatically.
  */
 
+import { getOrAdd } from '../../src/lib/get-or-add.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { getOrAdd } from '../plan-files/cms/values.ts';
 
 /** A plan, with an opaque text that identifies its insurer's drug lists. */
 export type ComparedPlan = Plan & { readonly drugLists?: string | undefined };

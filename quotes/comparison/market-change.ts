@@ -5,12 +5,12 @@
  * tax credits are based.
  */
 
+import { getOrAdd } from '../../src/lib/get-or-add.ts';
 import { canonical } from '../../src/lib/json/canonical.ts';
 import { findHiosIssuerId, toShownId } from '../../src/plan/id.ts';
 import { findKind, isYes } from '../../src/plan/kind.ts';
 import { listSoldCounties } from '../../src/plan/rates/stated-rates.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
-import { getOrAdd } from '../plan-files/cms/values.ts';
 import { BenchmarkCards, type Benchmarks, compareBenchmarks } from './counties.ts';
 import { type Evidence, findCheck } from './evidence.ts';
 import { type ComparedPlan, isQuoted, openTally, type Tallies, tallyFields } from './fields.ts';

@@ -64,3 +64,9 @@ export function toState(text: string): string | undefined {
   const found = Object.entries(states).find((names) => names.some((name) => name.toLowerCase() === wanted));
   return found?.[0];
 }
+
+/** Returns the state in a federal (HIOS) plan ID: `TX` for `99901TX0010003`. */
+export function stateOfPlan(id: string): string | undefined {
+  const state = id.slice(5, 7);
+  return Object.hasOwn(states, state) ? state : undefined;
+}

@@ -4,10 +4,10 @@
  * its stored metadata, such as the list of plans on which tax credits are based.
  */
 
-import { stateOfPlan } from '../../../quotes/plan-files/cms/values.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { parseObjectId, toShownId, withoutVariant } from '../../../src/plan/id.ts';
 import { describeEdit, describePlace } from '../../../src/plan/rates/describe.ts';
+import { stateOfPlan } from '../../../src/plan/states.ts';
 import type { Send, Written } from '../../change-sets/history.ts';
 import { Reversal, type UndoOptions, type UndoRules } from '../../change-sets/reversal.ts';
 import { listEdits } from '../../change-sets/trails.ts';

@@ -1,5 +1,5 @@
 import { findHeader, type Header } from '../../sheets/header.ts';
-import type { Row, TableRow } from '../../sheets/row.ts';
+import { nameTable, type Row, type TableRow } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import { CmsColumns, listNames, normalize } from './columns.ts';
 
@@ -83,3 +83,5 @@ export function recognize(table: Table): CmsFile | undefined {
   const kind = kinds.find(({ marks }) => columns.findMissing(marks) === undefined);
   return kind && { table, kind, header, columns };
 }
+
+export const nameKind = ({ table, kind }: CmsFile): string => `${nameTable(table)} is the ${kind.name} file.`;

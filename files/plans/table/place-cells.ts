@@ -1,6 +1,6 @@
 /** Reads the counties and ZIP codes of a rate table's row. */
 
-import { toCurrentCodes } from '../../../quotes/plan-files/cms/values.ts';
+import { toCurrentCodes } from '../../../src/plan/places/current-codes.ts';
 import { present } from '../../../src/plan/rates/make.ts';
 import type { Places } from '../../../src/plan/rates/rate-places.ts';
 import { readCounty } from '../../sheets/cells.ts';

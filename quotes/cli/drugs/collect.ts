@@ -6,8 +6,8 @@
 import type { Chunks } from '../../../files/text/decode.ts';
 import { findNow } from '../../../src/lib/days.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import type { DrugLists } from '../../../src/plan/types.ts';
-import { getOrAdd } from '../../plan-files/cms/values.ts';
 import { ListBuilder } from '../../rules/drugs/list-builder.ts';
 import type { Insurer } from './insurers.ts';
 import { type DrugRecord, type Row, readRecords } from './records.ts';

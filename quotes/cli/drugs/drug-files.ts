@@ -1,14 +1,18 @@
 /** Tells drug lists and RxTerms from the other files of an import, by their content. */
+
 import { basename } from 'node:path';
-import { beginningBytes, nameOtherFile } from '../../../files/drugs/other-files.ts';
-import { openZip } from '../../../files/sheets/zip.ts';
-import { type Chunks, peek, toUtf8 } from '../../../files/text/decode.ts';
+import { refuseYear } from '../../../cli/import/reading.ts';
+import { nameOtherFile } from '../../../files/drugs/other-files.ts';
+import {
+  findRxTermsDelimiter,
+  isDrugList,
+  listContents,
+  readBeginning,
+} from '../../../files/drugs/recognize.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import type { ListFile } from './collect.ts';
 import { type DrugOptions, type DrugSource, type DrugTarget, importDrugs } from './import-drugs.ts';
-import { findRxTermsDelimiter, type NamesFile } from './rxterms.ts';
-
-const drugsJson = /^\s*\[\s*\{\s*"(?:rxnorm_id|drug_name|plans)"\s*:|^\s*\[\s*\{[^{}]*"rxnorm_id"\s*:/;
+import type { NamesFile } from './rxterms.ts';
 
 /** In whatever order a plan has its properties, it begins with one of these, or with short ones before them. */
 const planProperty =
@@ -22,8 +26,7 @@ export async function readWithDrugs<Target extends DrugTarget>(
   readPlans: (paths: readonly string[], target?: Target) => Promise<number>,
 ): Promise<number> {
   const { drugs, others } = await sortFiles(paths);
-  if (drugs?.listBatches === undefined && options.year !== undefined)
-    throw new ExplainedError('--year works only with drug lists.');
+  if (drugs?.listBatches === undefined) refuseYear(options);
   if (drugs === undefined) return await readPlans(paths);
   const target = await openTarget();
   const code = others.length === 0 ? 0 : await readPlans(others, target);
@@ -40,7 +43,7 @@ export async function sortFiles(
   let others: string[] = [];
   const strays: (Content & { readonly path: string })[] = [];
   for (const path of paths) {
-    const contents = await Array.fromAsync(await listContents(path), readContent);
+    const contents = await Array.fromAsync(await listContents(Bun.file(path)), readContent);
     const find = (kind: Content['kind']) => contents.filter((each) => each.kind === kind);
     lists.push(...find('list').map(({ file }) => file));
     // Besides the release, its archive has a file of the same columns with all that were ever retired.
@@ -86,21 +89,6 @@ export function toListFile(path: string, name = basename(path), changed = ''): L
   return { name, date, size: Bun.file(path).size, read: () => Bun.file(path).stream() };
 }
 
-/** What operating systems add to an archive, and what people do. */
-const extras = /(?:^|\/)(?:\.|thumbs\.db|readme|license)[^/]*$/i;
-
-/** An archive with tables is left to the import of plans, so that none of them is skipped in silence. */
-async function listContents(path: string): Promise<ListFile[]> {
-  const file = toListFile(path);
-  if ((await Bun.file(path).slice(0, 4).text()) !== 'PK\x03\x04') return [file];
-  const entries = await openZip(Bun.file(path), file.name);
-  const has = (ending: RegExp) => entries.some((entry) => ending.test(entry.path));
-  if (has(/\.csv$/i) || !has(/\.(?:json|txt|html?)(?:\.gz)?$/i)) return [];
-  return entries
-    .filter((entry) => !extras.test(entry.path))
-    .map(({ path: inner, size, read }) => ({ name: `${file.name}/${inner}`, size, read }));
-}
-
 interface Content {
   readonly file: ListFile;
   /** A stray file is of no use to any import, such as an error message that was saved in place of a download. */
@@ -114,26 +102,11 @@ async function readContent(file: ListFile): Promise<Content> {
   const isJsonName = /\.json(?:\.gz)?$/i.test(file.name);
   // The import of plans says what a file is that is no text.
   if (beginning === undefined) return { file, kind: isJsonName ? 'stray' : 'plans' };
-  if (drugsJson.test(beginning) && /"(?:rxnorm_id|drug_name|drug_tier)"/.test(beginning))
-    return { file, kind: 'list' };
+  if (isDrugList(beginning)) return { file, kind: 'list' };
   if (findRxTermsDelimiter(beginning)) return { file, kind: 'names' };
   const description = nameOtherFile(beginning);
   const mayHavePlans = /^\s*[[{]/.test(beginning)
     ? description === undefined && planProperty.test(beginning)
     : !isJsonName && !/^\s*</.test(beginning) && /[,;|\t]/.test(beginning);
   return { file, kind: mayHavePlans ? 'plans' : 'stray', description };
-}
-
-/** Returns undefined for a file that is no text. */
-async function readBeginning(source: Chunks): Promise<string | undefined> {
-  const text = toUtf8(source);
-  try {
-    const { beginning } = await peek(text, (bytes) => bytes.length >= beginningBytes);
-    return new TextDecoder().decode(beginning.subarray(0, beginningBytes));
-  } catch (error) {
-    if (error instanceof ExplainedError) return undefined;
-    throw error;
-  } finally {
-    await text.return();
-  }
 }

@@ -1,8 +1,8 @@
 /** The insurers and medical plans that drug lists can belong to. */
 
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
-import { getOrAdd } from '../../plan-files/cms/values.ts';
 import { parsePlanId } from '../../rules/drugs/lists.ts';
 import { toPlanId } from '../../rules/renewal/crosswalk.ts';
 

@@ -1,5 +1,6 @@
 /** Reads a release of RxTerms, in which the National Library of Medicine names each drug and links brands to generics. */
 
+import { findRxTermsDelimiter } from '../../../files/drugs/recognize.ts';
 import { parseCsv } from '../../../files/sheets/csv.ts';
 import { textOf } from '../../../files/sheets/row.ts';
 import { type Chunks, readText } from '../../../files/text/decode.ts';
@@ -15,21 +16,8 @@ export interface NamesFile {
   read(): Chunks;
 }
 
-const required = ['RXCUI', 'GENERIC_RXCUI', 'DISPLAY_NAME', 'STRENGTH', 'IS_RETIRED'];
 /** Ten times a release. */
 const maxBytes = 64 * 2 ** 20;
-
-/** A release has `|`, and a spreadsheet saves it with another delimiter. Returns undefined for any other file. */
-export function findRxTermsDelimiter(beginning: string): string | undefined {
-  const [header = ''] = beginning
-    .trimStart()
-    .toUpperCase()
-    .split(/[\r\n]/, 1);
-  return ['|', ',', ';', '\t'].find((delimiter) => {
-    const columns = header.split(delimiter).map((name) => name.replaceAll('"', '').trim());
-    return required.every((name) => columns.includes(name));
-  });
-}
 
 async function readRows({ name, read }: NamesFile): Promise<string[][]> {
   try {

@@ -3,8 +3,8 @@ import { readBatches } from '../../../files/sheets/header.ts';
 import { textOf } from '../../../files/sheets/row.ts';
 import { openTables } from '../../../files/sheets/table.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { states as stateNames, toState } from '../../../src/plan/states.ts';
-import { getOrAdd } from '../../plan-files/cms/values.ts';
 import type { FileSet } from './sources.ts';
 
 /**

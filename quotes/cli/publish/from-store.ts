@@ -1,9 +1,9 @@
 import type { Api } from '../../../cli/import/api.ts';
 import { PlanChecks } from '../../../cli/import/plan-checks.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { listBenchmarkGroups } from '../../../src/plan/rating/declaration.ts';
 import { Fingerprints, settleSources } from '../../../src/plan/rating/fingerprint.ts';
 import { toPlanCard } from '../../../src/plan/rating/rate-card.ts';
-import { getOrAdd } from '../../plan-files/cms/values.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import type { Edition } from './edition.ts';
 import { readSnapshot } from './snapshot.ts';

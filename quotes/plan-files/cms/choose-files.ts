@@ -1,5 +1,5 @@
 import { normalize } from '../../../files/plans/cms/columns.ts';
-import type { CmsFile, CmsKind } from '../../../files/plans/cms/kinds.ts';
+import { type CmsFile, type CmsKind, nameKind } from '../../../files/plans/cms/kinds.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 
@@ -37,8 +37,7 @@ export interface CmsFiles {
  * @throws {ExplainedError} if a file or a column is missing, or there is one too many
  */
 export function chooseCmsFiles(files: readonly CmsFile[], hasStore = false): CmsFiles {
-  const explain = (problem: string): string =>
-    [...files.map(({ table, kind }) => `${nameTable(table)} is the ${kind.name} file.`), problem].join(' ');
+  const explain = (problem: string): string => [...files.map(nameKind), problem].join(' ');
   const refuse = (problem: string): never => {
     throw new ExplainedError(explain(problem));
   };

@@ -3,9 +3,9 @@
  * already stored. Files with a whole market are authoritative: a plan that they no longer list has been withdrawn.
  */
 
-import { compareMarket } from '#add-on/import-checks.ts';
 import {
   type Decision,
+  maxConcurrent,
   type Note,
   type Rules,
   type StoredPlans,
@@ -13,13 +13,21 @@ import {
 } from '../../../files/plans/decision.ts';
 import type { Scope } from '../../../files/plans/declarations.ts';
 import { findLostEdits, listOverwritten } from '../../../files/plans/edits.ts';
-import type { Finding, Listing, MarketFact, Origin } from '../../../files/plans/layout.ts';
+import type { Finding, MarketOptions } from '../../../files/plans/layout.ts';
+import type { Listing, MarketFact } from '../../../files/plans/market-facts.ts';
 import type { StatedPlan } from '../../../files/plans/stated-plan.ts';
+import { inGroups } from '../../../src/lib/groups.ts';
 import { toObjectId } from '../../../src/plan/id.ts';
 import { countsTowardBenchmark, findKind } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
+import { listChanges } from '../../comparison/describe.ts';
+import { listLosses } from '../../comparison/losses.ts';
+import { measureStoredMarket } from '../../comparison/stored-market.ts';
+import type { Landscape } from '../landscape/landscape.ts';
 
 const maxDoubts = 10;
+
+type Decide = (plan: StatedPlan) => Promise<Decision>;
 
 /** Compares the markets that files list with the stored ones. */
 export class CorrectedFiles {
@@ -36,10 +44,10 @@ export class CorrectedFiles {
   readonly #doubts: string[] = [];
   /** Which plans succeed last year's, and the counties of ZIP codes. Both are read before the lists of plans. */
   readonly #facts: MarketFact[] = [];
-  #landscapes: Origin['landscapes'] = [];
+  readonly #landscapes: readonly Landscape[];
 
-  /** @param rules undefined if stored plans stay as they are */
-  constructor(org: string, stored: StoredPlans | undefined, rules: Rules | undefined, scope: Scope) {
+  constructor({ org, stored, rules, scope }: MarketOptions, landscapes: readonly Landscape[]) {
+    this.#landscapes = landscapes;
     this.#org = org;
     this.#stored = stored;
     this.#rules = rules;
@@ -51,17 +59,18 @@ export class CorrectedFiles {
     return this.#wholeIds.has(objectId);
   }
 
-  learn(item: Origin | MarketFact): void {
-    if (item.kind === 'origin') this.#landscapes = item.landscapes;
-    else this.#facts.push(item);
-  }
-
   /**
    * Returns the notes about the market.
    *
    * @param decide finds what the import would do with a plan
    */
-  async add(listing: Listing, decide: (plan: StatedPlan) => Promise<Decision>): Promise<Finding[]> {
+  async add(fact: MarketFact, decide: Decide): Promise<Finding[]> {
+    if (fact.kind === 'listing') return await this.#compare(fact, decide);
+    this.#facts.push(fact);
+    return [];
+  }
+
+  async #compare(listing: Listing, decide: Decide): Promise<Finding[]> {
     if (this.#scope === 'extract' || !(await this.#stored?.isReadable())) return [];
     const { state, planYear, plans, isComplete } = listing;
     const listed = new Set(plans.map(({ objectId }) => objectId));
@@ -79,7 +88,7 @@ export class CorrectedFiles {
     const name = { org: this.#org, state, planYear };
     const isOwn = (fact: MarketFact) =>
       fact.state === state && (fact.kind === 'zip-counties' || fact.planYear === planYear);
-    const compared = await compareMarket({
+    const measures = await measureStoredMarket({
       name,
       scope: this.#scope,
       objectIds: new Set(stored),
@@ -92,9 +101,9 @@ export class CorrectedFiles {
       ],
     });
     if (!this.#rules?.removesMissing)
-      this.#doubts.push(...compared.losses.map((loss) => `${state} ${planYear}: ${loss}`));
+      this.#doubts.push(...listLosses(measures).map((loss) => `${state} ${planYear}: ${loss}`));
     // Without rules, the stored plans stay as they are.
-    const changes = this.#rules === undefined ? [] : compared.changes;
+    const changes = this.#rules === undefined ? [] : listChanges(measures);
     return changes.map((change) => ({ kind: 'note', text: `${state} ${planYear}: ${change}.` }));
   }
 
@@ -105,8 +114,15 @@ export class CorrectedFiles {
     return `Nothing is imported, because the files may be only an extract, or damaged. ${this.#doubts.slice(0, maxDoubts).join('. ')}${more}.`;
   }
 
+  async *withdrawAbsent(): AsyncGenerator<Decision> {
+    for (const group of inGroups(this.absent, maxConcurrent)) {
+      const decisions = await Promise.all(group.map((each) => this.#withdraw(...each)));
+      yield* decisions.filter((decision) => decision !== undefined);
+    }
+  }
+
   /** Decides about an absent plan. Returns undefined if it is the organization's own copy of a plan. */
-  async withdraw(objectId: string, isCertain: boolean): Promise<Decision | undefined> {
+  async #withdraw(objectId: string, isCertain: boolean): Promise<Decision | undefined> {
     const [stored, rules] = [this.#stored, this.#rules];
     const found = await stored?.find(objectId, undefined);
     if (stored === undefined || found === undefined) return undefined;
@@ -144,7 +160,7 @@ export class CorrectedFiles {
    * it as lost would block every later import.
    */
   async #assumeWithdrawn(objectId: string): Promise<Decision | undefined> {
-    const decision = await this.withdraw(objectId, true);
+    const decision = await this.#withdraw(objectId, true);
     return decision && decision.notes[0]?.remedy !== 'overwrite'
       ? { ...decision, kind: 'deleted' }
       : decision;

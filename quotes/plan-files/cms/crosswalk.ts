@@ -1,10 +1,14 @@
 import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
-import type { Item, Renewal } from '../../../files/plans/layout.ts';
+import type { Item } from '../../../files/plans/layout.ts';
+import type { Renewal } from '../../../files/plans/market-facts.ts';
 import { readWhole } from '../../../files/sheets/cells.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
+import { toCurrentCodes } from '../../../src/plan/places/current-codes.ts';
+import { stateOfPlan } from '../../../src/plan/states.ts';
 import { type States, visitRows } from './rows.ts';
-import { getOrAdd, readFullZipCode, requireCounty, stateOfPlan, toCurrentCodes } from './values.ts';
+import { readFullZipCode, requireCounty } from './values.ts';
 
 const noPlan = '00000XX0000000';
 

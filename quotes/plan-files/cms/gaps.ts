@@ -1,5 +1,5 @@
 import type { Finding } from '../../../files/plans/layout.ts';
-import { getOrAdd } from './values.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 
 const maxExamples = 10;
 

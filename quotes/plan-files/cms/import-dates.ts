@@ -5,7 +5,9 @@ import { readDay, readYear, saysNothing } from '../../../files/sheets/cells.ts';
 import { american, type Notation, NotationFinder } from '../../../files/sheets/notation.ts';
 import { type TableRow, textOf } from '../../../files/sheets/row.ts';
 import { describe } from '../../../files/sheets/unreadable.ts';
-import { getOrAdd, readState, stateOfPlan } from './values.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
+import { stateOfPlan } from '../../../src/plan/states.ts';
+import { readState } from './values.ts';
 
 interface Dated {
   readonly state: string | undefined;

@@ -1,7 +1,8 @@
 import { readWhole, readYear, readYesNo } from '../../../files/sheets/cells.ts';
 import type { Row } from '../../../files/sheets/row.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { findKind, type PlanKind } from '../../../src/plan/kind.ts';
-import { getOrAdd, readName, readState } from './values.ts';
+import { readName, readState } from './values.ts';
 
 /** The scope within which the ID of a service area or network is unique. */
 export interface Seller extends Pick<PlanKind, 'market' | 'isDental'> {

@@ -1,6 +1,6 @@
 /** Reads a row of the Plan Attributes file. */
 
-import type { ListedPlan } from '../../../files/plans/layout.ts';
+import type { ListedPlan } from '../../../files/plans/market-facts.ts';
 import {
   readAddress,
   readAmount,
@@ -15,12 +15,13 @@ import type { Row } from '../../../files/sheets/row.ts';
 import { splitVariant } from '../../../src/plan/id.ts';
 import { countsTowardBenchmark, findKind, toMetal } from '../../../src/plan/kind.ts';
 import { type PlanDraft, present } from '../../../src/plan/rates/make.ts';
+import { stateOfPlan } from '../../../src/plan/states.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { addAll, readOwnAmounts, readTierAmounts } from './amounts.ts';
 import type { Caps } from './benefits.ts';
 import { readDentalShare, readMedicalShare } from './ehb-share.ts';
 import type { RatedPlan } from './premiums.ts';
-import { readName, readState, stateOfPlan } from './values.ts';
+import { readName, readState } from './values.ts';
 
 export interface CmsPlan {
   readonly id: string;

@@ -1,11 +1,13 @@
 /** Joins the Plan Attributes file with the files that belong to it. */
 
 import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
-import type { Item, ListedPlan, Listing, ReadOptions } from '../../../files/plans/layout.ts';
+import type { Item, ReadOptions } from '../../../files/plans/layout.ts';
+import type { ListedPlan, Listing } from '../../../files/plans/market-facts.ts';
 import type { StatedPlan } from '../../../files/plans/stated-plan.ts';
 import { readYear } from '../../../files/sheets/cells.ts';
 import type { Place, UnreadableCell } from '../../../files/sheets/row.ts';
 import { count } from '../../../src/lib/count.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { equal, type JsonObject } from '../../../src/lib/json/value.ts';
 import { toObjectId } from '../../../src/plan/id.ts';
@@ -20,7 +22,7 @@ import { CmsPremiums } from './premiums.ts';
 import { findReplaced } from './replaced.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 import { stateRates } from './state-rates.ts';
-import { getOrAdd, readName } from './values.ts';
+import { readName } from './values.ts';
 
 interface OpenPlan extends CmsPlan {
   readonly place: Place;

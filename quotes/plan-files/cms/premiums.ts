@@ -3,6 +3,7 @@
  * where a plan is sold. A rating area is a region within which a plan has the same premiums.
  */
 
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { present } from '../../../src/plan/rates/make.ts';
 import { findHiosState, type Selection, select } from '../../../src/plan/selection.ts';
 import type { Premium } from '../../../src/plan/types.ts';
@@ -15,7 +16,6 @@ import { type AreasByPrefix, type RatingAreas, readRatingAreas } from './rating-
 import type { Reader, States } from './rows.ts';
 import { readServiceAreas, type ServiceArea } from './service-areas.ts';
 import { addSingleAreas } from './single-areas.ts';
-import { getOrAdd } from './values.ts';
 
 /** The keys for looking up a plan's premiums. */
 export interface RatedPlan extends Seller {

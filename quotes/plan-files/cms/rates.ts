@@ -7,10 +7,11 @@ import { readAmount, readDay, readRatingArea, readWhole, readYear } from '../../
 import type { Notation } from '../../../files/sheets/notation.ts';
 import type { Row } from '../../../files/sheets/row.ts';
 import { nameTable } from '../../../files/sheets/row.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { type FamilyTier, familyTiers } from '../../../src/plan/rating/household.ts';
 import { ageBands } from '../../../src/plan/rating/premium.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
-import { getOrAdd, readName } from './values.ts';
+import { readName } from './values.ts';
 
 /**
  * Special values in place of a rate. `absent`: there is no row, or the cell is blank. `notSold`: the cell has a

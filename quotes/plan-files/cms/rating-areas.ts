@@ -7,16 +7,11 @@
 import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readRatingArea } from '../../../files/sheets/cells.ts';
 import type { Row, UnreadableCell } from '../../../files/sheets/row.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { counties } from '../../../src/plan/places/counties.ts';
+import { toCurrentCodes } from '../../../src/plan/places/current-codes.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
-import {
-  getOrAdd,
-  readFullZipCode,
-  readState,
-  readZipPrefix,
-  requireCounty,
-  toCurrentCodes,
-} from './values.ts';
+import { readFullZipCode, readState, readZipPrefix, requireCounty } from './values.ts';
 
 /** Rating areas by the first digits of ZIP codes. The empty prefix is the whole county. */
 export type AreasByPrefix = ReadonlyMap<string, number>;

@@ -6,8 +6,8 @@ import { isNull } from '../../../files/sheets/nulls.ts';
 import { type Cell, Row, type TableRow, textOf, type UnreadableCell } from '../../../files/sheets/row.ts';
 import type { Table } from '../../../files/sheets/table.ts';
 import { describe } from '../../../files/sheets/unreadable.ts';
-import { toState } from '../../../src/plan/states.ts';
-import { readState, stateOfPlan } from './values.ts';
+import { stateOfPlan, toState } from '../../../src/plan/states.ts';
+import { readState } from './values.ts';
 
 /** Yields what is wrong with a file while it reads it, and returns what the file says. */
 export type Reader<Result> = AsyncGenerator<Finding, Result, undefined>;

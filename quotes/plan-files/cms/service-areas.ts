@@ -1,9 +1,10 @@
 import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import { readYesNo } from '../../../files/sheets/cells.ts';
 import type { Row } from '../../../files/sheets/row.ts';
+import { toCurrentCodes } from '../../../src/plan/places/current-codes.ts';
 import { IssuerIndex } from './issuer-index.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
-import { readFullZipCode, requireCounty, toCurrentCodes } from './values.ts';
+import { readFullZipCode, requireCounty } from './values.ts';
 
 /** Where an insurer sells some of its plans. */
 export interface ServiceArea {

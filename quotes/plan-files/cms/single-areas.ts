@@ -3,12 +3,13 @@
  * rating area is a region within which a plan has the same premiums.
  */
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { counties } from '../../../src/plan/places/counties.ts';
+import { stateOfPlan } from '../../../src/plan/states.ts';
 import type { PremiumFiles } from './choose-files.ts';
 import type { PlanRates } from './rates.ts';
 import type { RatingAreas } from './rating-areas.ts';
 import type { Reader } from './rows.ts';
-import { getOrAdd, stateOfPlan } from './values.ts';
 
 /** The rates have several rating areas, and no file says which counties are in them. */
 export class MissingRatingAreas extends ExplainedError {}

@@ -1,8 +1,8 @@
 /**
- * Keeps each market's declared source (publisher, date, and result of the landscape check) accurate. An import clears
- * it before changing the market. A CMS import declares it again at the end, after checking the stored plans. A market
- * is an organization's plans in one state and year. CMS is the federal agency that publishes plan data. The landscape
- * check compares the plans with CMS's landscape file, its list of plans and prices by county.
+ * Declares the source of each market that CMS's files change: publisher, date, and the result of the landscape check.
+ * The import clears it before changing the market, and declares it again at the end. A market is an organization's
+ * plans in one state and year. The landscape check compares the plans with CMS's landscape file, its list of plans and
+ * prices by county.
  */
 
 import { type Decision, isWritten, maxConcurrent, type StoredPlans } from '../../../files/plans/decision.ts';
@@ -14,17 +14,27 @@ import {
   toMarketPath,
   toSourceWithdrawal,
 } from '../../../files/plans/declarations.ts';
-import { areOutdatedByEdits } from '../../../files/plans/declare.ts';
-import type { Finding, Origin } from '../../../files/plans/layout.ts';
+import type { Difference, Finding, MarketOptions } from '../../../files/plans/layout.ts';
+import { isBlocked, readSources } from '../../../files/plans/outdated-sources.ts';
 import { isFromCms } from '../../../files/plans/series.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { inGroups } from '../../../src/lib/groups.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import { type Fingerprints, listedVariants } from '../../../src/plan/rating/fingerprint.ts';
 import type { Plan } from '../../../src/plan/types.ts';
-import { checkMarkets, type Difference } from '../landscape/check.ts';
+import { checkMarkets } from '../landscape/check.ts';
 import type { MarketComparison } from '../landscape/compare-market.ts';
+import type { Landscape } from '../landscape/landscape.ts';
 import { QuotedPlans } from '../landscape/quoted-plans.ts';
+import type { ImportDates } from './import-dates.ts';
+
+/** What the files say about themselves. It is filled in while they are read, before the first plan. */
+export interface Provenance {
+  readonly dates: ImportDates;
+  readonly landscapes: readonly Landscape[];
+  /** Set if there are only landscape files. It is the error to show if no stored plan can be checked against them. */
+  readonly refusal: string | undefined;
+}
 
 interface Market {
   readonly name: MarketName;
@@ -44,10 +54,10 @@ export class MarketSources {
   readonly #markets = new Map<string, Market>();
   /** The IDs of plans whose final values are known from this import, and need not be read from the store. */
   readonly #decided = new Set<string>();
-  /** Undefined unless the files are from CMS. */
-  origin: Origin | undefined;
+  readonly #provenance: Provenance;
 
-  constructor(org: string, stored: StoredPlans | undefined) {
+  constructor({ org, stored }: MarketOptions, provenance: Provenance) {
+    this.#provenance = provenance;
     this.#org = org;
     this.#stored = stored;
   }
@@ -59,10 +69,8 @@ export class MarketSources {
     for (const name of listQuotingMarkets([plan, former])) {
       const market = await this.#open(name);
       const isDeclared = market.former?.length !== 0;
-      if (this.origin === undefined && (!areOutdatedByEdits(market.former) || market.written.size > 0))
-        continue;
       if (kind === 'kept' || kind === 'invalid') continue;
-      if (await this.#isBlocked(decision)) {
+      if (await isBlocked(this.#stored, decision)) {
         market.isOutdated = true;
         continue;
       }
@@ -85,9 +93,7 @@ export class MarketSources {
   async end(
     isExtract: boolean,
   ): Promise<{ readonly findings: (Finding | Difference)[]; readonly declarations: Declaration[] }> {
-    const { origin } = this;
-    if (origin === undefined) return { findings: [], declarations: [] };
-    const { landscapes, dates, refusal } = origin;
+    const { landscapes, dates, refusal } = this.#provenance;
     const isOnlyCheck = refusal !== undefined;
     if (isOnlyCheck)
       for (const state of new Set(landscapes.flatMap(({ states }) => [...states.keys()])))
@@ -113,13 +119,7 @@ export class MarketSources {
   }
 
   #isListed(state: string): boolean {
-    return this.origin?.landscapes.some(({ states }) => states.has(state)) ?? false;
-  }
-
-  /** Whether the plan is sent as create-only but already exists, so that the API will keep the stored one. */
-  async #isBlocked({ kind, objectId, revision }: Decision): Promise<boolean> {
-    if (kind !== 'new' || revision !== undefined || !(await this.#stored?.isReadable())) return false;
-    return (await this.#stored?.find(objectId, undefined)) !== undefined;
+    return this.#provenance.landscapes.some(({ states }) => states.has(state));
   }
 
   /** Adds the stored plans that the import leaves as they are. Quotes show them, too. */
@@ -149,19 +149,13 @@ export class MarketSources {
       name,
       quoted: new QuotedPlans(),
       written: new Set<string>(),
-      former: this.#stored === undefined ? [] : await readSources(this.#stored, name),
+      former: await readSources(this.#stored, name),
       isOutdated: false,
       isAllFromCms: true,
     };
     this.#markets.set(key, market);
     return market;
   }
-}
-
-/** Returns a market's declared sources; undefined if the caller may not read them. */
-export async function readSources(stored: StoredPlans, market: MarketName): Promise<Sources | undefined> {
-  const declared = await stored.readDeclaration(market);
-  return declared && (declared.sources ?? []);
 }
 
 type Result = Omit<Sources[number], 'source'> & Pick<Sources[number]['source'], 'landscape'>;

@@ -1,4 +1,5 @@
-import type { Item, ReadOptions, StoredPlan } from '../../../files/plans/layout.ts';
+import type { StoredPlan } from '../../../files/plans/decision.ts';
+import type { Item, ReadOptions } from '../../../files/plans/layout.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import type { PremiumFiles } from './choose-files.ts';
 import { Gaps } from './gaps.ts';

@@ -2,7 +2,7 @@
 
 import { readCounty, saysNothing } from '../../../files/sheets/cells.ts';
 import type { Row } from '../../../files/sheets/row.ts';
-import { stateOfCounty, toCounties } from '../../../src/plan/places/counties.ts';
+import { stateOfCounty } from '../../../src/plan/places/counties.ts';
 import { states, toState } from '../../../src/plan/states.ts';
 
 /** Reads one line of text. Returns undefined for a placeholder such as `N/A`. */
@@ -14,25 +14,12 @@ export function readName(text: string): string | undefined {
 export const readState = (text: string): string | undefined =>
   Object.hasOwn(states, text) ? text : toState(text);
 
-/** Returns the state in a federal (HIOS) plan ID: `TX` for `99901TX0010003`. */
-export function stateOfPlan(id: string): string | undefined {
-  const state = id.slice(5, 7);
-  return Object.hasOwn(states, state) ? state : undefined;
-}
-
 /** Reads the FIPS code of a county, and reports it if it is missing or in another state. */
 export function requireCounty(row: Row, column: string, state: string): string | undefined {
   const county = row.require(column, readCounty, 'row');
   if (county === undefined || stateOfCounty(county) === state) return county;
   row.unreadable(column, `is not a county in ${state}`);
   return undefined;
-}
-
-/** Returns today's codes of a county that was renamed or divided, and the same code for any other. */
-export function toCurrentCodes(county: string): string[] {
-  // Connecticut's planning regions cut across its counties, so one cannot stand for the other.
-  const current = stateOfCounty(county) === 'CT' ? [] : toCounties(county).map((each) => each.county);
-  return current.length === 0 ? [county] : current;
 }
 
 /** Returns the leading zeros of a state's ZIP codes, which spreadsheets remove. */
@@ -53,14 +40,4 @@ export function readZipPrefix(text: string, state: string): string | undefined {
 export function readFullZipCode(text: string, state: string): string | undefined {
   const prefix = readZipPrefix(text, state);
   return prefix?.length === 5 ? prefix : undefined;
-}
-
-/** Returns the value of a key, which `create` makes if the map has none yet. */
-export function getOrAdd<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
-  let value = map.get(key);
-  if (value === undefined) {
-    value = create();
-    map.set(key, value);
-  }
-  return value;
 }

@@ -1,9 +1,10 @@
 import type { CmsFile } from '../../../files/plans/cms/kinds.ts';
 import type { Item } from '../../../files/plans/layout.ts';
 import { readCounty, readNumber, readZipCode } from '../../../files/sheets/cells.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { stateOfCounty } from '../../../src/plan/places/counties.ts';
+import { toCurrentCodes } from '../../../src/plan/places/current-codes.ts';
 import { type States, visitRows } from './rows.ts';
-import { getOrAdd, toCurrentCodes } from './values.ts';
 
 interface Part {
   readonly county: string;

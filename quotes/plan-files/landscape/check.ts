@@ -1,23 +1,14 @@
 /** Checks markets against CMS's landscape files, which list plans and prices by county, and reports the results. */
 
 import type { MarketName } from '../../../files/plans/declarations.ts';
-import type { Finding } from '../../../files/plans/layout.ts';
+import type { Difference, Finding } from '../../../files/plans/layout.ts';
 import { count } from '../../../src/lib/count.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { findHiosIssuerId } from '../../../src/plan/id.ts';
-import { getOrAdd } from '../cms/values.ts';
 import { type DifferingPlan, listsMarket, MarketComparison } from './compare-market.ts';
 import type { Landscape } from './landscape.ts';
 import type { QuotedPlans } from './quoted-plans.ts';
-
-/**
- * The plans of one insurer that differ from the landscape file. The import fails, but only after it has stored them.
- */
-export interface Difference {
-  readonly kind: 'difference';
-  readonly text: string;
-  readonly details: readonly string[];
-}
 
 export interface Candidate {
   readonly name: MarketName;

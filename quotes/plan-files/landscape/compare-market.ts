@@ -4,9 +4,9 @@
  */
 
 import type { MarketName } from '../../../files/plans/declarations.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { listRatesIn, type PlanCard } from '../../../src/plan/rating/rate-card.ts';
 import type { PlanSource } from '../../../src/plan/types.ts';
-import { getOrAdd } from '../cms/values.ts';
 import { compareValues, type Outcome } from './compare-values.ts';
 import type { Landscape, LandscapePlan } from './landscape.ts';
 import type { QuotedPlan, QuotedPlans } from './quoted-plans.ts';

@@ -5,10 +5,12 @@ import { readAmount, readRatingArea, readShare, readYear } from '../../../files/
 import { squash } from '../../../files/sheets/header.ts';
 import type { Notation } from '../../../files/sheets/notation.ts';
 import { type Cell, nameTable, type Row, type TableRow, textOf } from '../../../files/sheets/row.ts';
+import { getOrAdd } from '../../../src/lib/get-or-add.ts';
 import { splitVariant } from '../../../src/plan/id.ts';
 import { toMetal } from '../../../src/plan/kind.ts';
 import { toCents } from '../../../src/plan/money.ts';
-import { getOrAdd, readName, readState, requireCounty, toCurrentCodes } from '../cms/values.ts';
+import { toCurrentCodes } from '../../../src/plan/places/current-codes.ts';
+import { readName, readState, requireCounty } from '../cms/values.ts';
 import { findValueColumns, type ValueColumn } from './columns.ts';
 
 /**
