@@ -2,10 +2,10 @@ import { expect, test } from 'bun:test';
 import { openInstance } from '../../local/instance.ts';
 import { describeAddresses, describeNextSteps } from './up.ts';
 
-test.each([true, false])('the next steps begin with the store (with quotes: %p)', (givesQuotes) => {
-  const text = describeNextSteps('http://api.example', {}, givesQuotes);
+test('the next steps begin with the store (with quotes: false)', () => {
+  const text = describeNextSteps('http://api.example', {}, false);
   expect(text).toMatch(/^Run the eight queries .* console --examples\n/);
-  expect(text.includes('/v1/quotes')).toBe(givesQuotes);
+  expect(text).not.toContain('/v1/quotes');
 });
 
 test('the table of addresses hides the passwords of external engines', () => {

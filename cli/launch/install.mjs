@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { provideBun } from './bun.mjs';
-import { narrow, sets } from './package-sets.mjs';
+import { narrow, quotePackages, sets } from './package-sets.mjs';
 import { takeTurn } from './turn.mjs';
 
 /** @typedef {import('./package-sets.mjs').PackageSet} PackageSet */
@@ -23,6 +23,16 @@ const draftPrefix = '.planbase-draft-';
 
 /** @type {(root: string, name: string) => boolean} */
 const has = (root, name) => fs.existsSync(join(root, 'node_modules', name));
+
+/** @param {string} root */
+const hasQuotes = (root) => fs.existsSync(join(root, 'quotes', 'add-on'));
+
+/**
+ * The folder of quotes may have been added after the last installation.
+ *
+ * @param {string} root
+ */
+const lacksQuotePackages = (root) => hasQuotes(root) && !quotePackages.every((name) => has(root, name));
 
 /** @param {string} folder */
 const readManifest = (folder) => JSON.parse(fs.readFileSync(join(folder, 'package.json'), 'utf8'));
@@ -45,7 +55,7 @@ export async function install(root, needed) {
   const lockfile = fs.readFileSync(join(root, 'package-lock.json'));
   const isCurrent = () =>
     has(root, stamp) && has(root, 'bun') && lockfile.equals(fs.readFileSync(join(modules, stamp)));
-  const isThere = () => has(root, signs[needed]) && isCurrent();
+  const isThere = () => has(root, signs[needed]) && isCurrent() && !lacksQuotePackages(root);
   if (isThere()) return;
   await takeTurn(join(modules, '.planbase-turns'), async () => {
     if (isThere()) return;
@@ -72,8 +82,13 @@ export async function install(root, needed) {
 
 /** @param {string} root */
 function warnIfOutdated(root) {
-  const { dependencies, optionalDependencies, devDependencies } = readManifest(root);
-  const wanted = { ...dependencies, ...optionalDependencies, ...(has(root, signs.tools) && devDependencies) };
+  const set = has(root, signs.tools) ? 'tools' : 'service';
+  const { dependencies, optionalDependencies, devDependencies } = narrow(
+    readManifest(root),
+    set,
+    hasQuotes(root),
+  );
+  const wanted = { ...dependencies, ...optionalDependencies, ...devDependencies };
   const outdated = Object.keys(wanted).filter(
     (name) =>
       !has(root, `${name}/package.json`) ||
@@ -93,7 +108,7 @@ function warnIfOutdated(root) {
  * @param {boolean} needsBun
  */
 async function fillDraft(root, draft, set, lockfile, needsBun) {
-  const manifest = narrow(readManifest(root), set);
+  const manifest = narrow(readManifest(root), set, hasQuotes(root));
   if (!needsBun) delete manifest.optionalDependencies['bun'];
   fs.writeFileSync(join(draft, 'package.json'), JSON.stringify(manifest));
   // npm takes the versions and checksums from it, and leaves out what the manifest doesn't lead to.

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { root } from '../../src/lib/terminal/program.ts';
 import { makeFolder } from '../../test/support/at-end.ts';
 import { readEnd } from '../../test/support/command.ts';
+import { quotePackages } from './package-sets.mjs';
 
 /** Writes the lockfile into each package, to show which one it came from. */
 const npm = `#!/usr/bin/env node
@@ -68,6 +69,16 @@ test('each command adds what it needs, and leaves the packages in use alone', as
   for (const command of ['test', 'quote', 'up']) await run(`./dev ${command}`);
   expect([readOrigins(), countRuns()]).toEqual(['first,in use,first', 3]);
   expect(fs.readFileSync(at('node_modules/.planbase-lock'), 'utf8')).toBe('first');
+});
+
+test('the packages of quotes are installed only once their folder is there', async () => {
+  const { at, run, countRuns } = makeCheckout();
+  const listInstalled = () => quotePackages.filter((name) => fs.existsSync(at('node_modules', name)));
+  await run('./dev test');
+  expect(listInstalled()).toEqual([]);
+  fs.mkdirSync(at('quotes/add-on'), { recursive: true });
+  for (const command of ['up', 'quote']) await run(`./dev ${command}`);
+  expect({ installed: listInstalled(), runs: countRuns() }).toEqual({ installed: quotePackages, runs: 2 });
 });
 
 test('without a Bun for this system, a command says so, and the next one installs again', async () => {
