@@ -17,7 +17,7 @@ export async function unpack(commit: string, folder: string, paths: readonly str
 /** What an image is built from. The last two folders are those of 1.7.2. */
 export const imageSources = [
   ...['Dockerfile', '.dockerignore', 'package.json', 'package-lock.json', 'tsconfig.json', 'bunfig.toml'],
-  ...['openapi.yaml', 'src', 'files', 'quotes', 'cli', 'local', 'web', 'packages', 'examples'],
+  ...['openapi.yaml', 'add-on', 'src', 'files', 'quotes', 'cli', 'local', 'web', 'packages', 'examples'],
   ...['insurance', 'test/fixtures'],
 ];
 
