@@ -46,13 +46,6 @@ export class MemberPortal {
     return data.items.map(({ objectId }) => objectId);
   }
 
-  /** Returns what a household pays a month for each plan after its tax credit, lowest first. */
-  async quote(household: components['schemas']['QuoteRequest']): Promise<Map<string, number>> {
-    const { data, response } = await this.#client.POST('/v1/quotes', { body: household });
-    if (data === undefined) throw new Error(`a quote was answered ${response.status}`);
-    return new Map(data.items.map(({ objectId, netPremium }) => [objectId, netPremium]));
-  }
-
   /** Returns the plans of a state and year that cover the service for at most this copay, the cheapest first. */
   async offers(
     state: string,
