@@ -206,12 +206,6 @@ test('reads lists with blanks, and `none` as the empty list', () => {
   expect(read({ RETRY_DELAYS_MS: 'none' }).retryDelaysMs).toEqual([]);
 });
 
-test('a low memory limit halves the default of MARKET_BYTES, but not a given value', () => {
-  const readWithin = (mib: number, env = {}) => readConfig({ ...engines, ...env }, [], mib * 1_048_576);
-  expect([512, 1_536].map((mib) => readWithin(mib).marketBytes)).toEqual([134_217_728, 268_435_456]);
-  expect(readWithin(512, { MARKET_BYTES: '268435456' }).marketBytes).toBe(268_435_456);
-});
-
 describe('the limit for bodies in flight', () => {
   test('grows with BODY_BYTES by default', () => {
     expect(read({ BODY_BYTES: '33554432' })).toMatchObject({

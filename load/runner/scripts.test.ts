@@ -1,6 +1,8 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { addedLoadFolders } from '#add-on/workshop.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import { atEnd, makeFolder } from '../../test/support/at-end.ts';
 import { readEnd } from '../../test/support/command.ts';
 import { Metrics } from './metrics.ts';
@@ -8,7 +10,11 @@ import { readOptions } from './options.ts';
 import { Vu } from './vu.ts';
 
 const folder = makeFolder();
-const scripts = join(import.meta.dir, '..');
+const scripts = ['load', ...addedLoadFolders].flatMap((each) =>
+  readdirSync(join(root, each))
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => [name, join(root, each, name)]),
+);
 
 /** Runs a script against a server that echoes. Returns the paths that it has asked for, too. */
 async function run(source: string) {
@@ -80,19 +86,16 @@ test.each([
   expect([code, errors, paths]).toEqual([expected, expect.stringContaining(message), []]);
 });
 
-test.each(readdirSync(scripts).filter((file) => file.endsWith('.ts')))(
-  '%s has valid options, thresholds, and a teardown',
-  async (name) => {
-    // Loading a script sends nothing.
-    const env = { PLANBASE_URL: 'unused', PLANBASE_TOKEN: 'unused', LOAD_PLANS: '1' };
-    const vu = new Vu({ file: join(scripts, name), id: 0, env, data: undefined }, () => {});
-    atEnd(() => vu.stop());
-    const script = await vu.loaded;
-    const { thresholds } = readOptions(script);
-    const metrics = new Metrics();
-    for (const [metric, type] of script.metrics) metrics.define(metric, type);
-    metrics.addThresholds(thresholds);
-    expect(Object.keys(thresholds)).toContain('checks');
-    expect(script.functions).toContain('teardown');
-  },
-);
+test.each(scripts)('%s has valid options, thresholds, and a teardown', async (_, file) => {
+  // Loading a script sends nothing.
+  const env = { PLANBASE_URL: 'unused', PLANBASE_TOKEN: 'unused', LOAD_PLANS: '1' };
+  const vu = new Vu({ file, id: 0, env, data: undefined }, () => {});
+  atEnd(() => vu.stop());
+  const script = await vu.loaded;
+  const { thresholds } = readOptions(script);
+  const metrics = new Metrics();
+  for (const [metric, type] of script.metrics) metrics.define(metric, type);
+  metrics.addThresholds(thresholds);
+  expect(Object.keys(thresholds)).toContain('checks');
+  expect(script.functions).toContain('teardown');
+});

@@ -5,6 +5,7 @@ import { zipSync } from 'fflate';
 import queries from '../../examples/seed-queries.json' with { type: 'json' };
 import { toCollectorVariables } from '../../src/config/collector.ts';
 import { settings } from '../../src/config/settings.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { planNumber } from '../support/plans.ts';
 import { until } from '../support/until.ts';
 import { readExamples, toPattern } from '../tutorial/examples.ts';
@@ -257,7 +258,7 @@ test("with --engines compose, the README's lines, the commands and signing in wo
   expect(await paste('./dev up --engines compose --detach')).toContain(`${api}/explore`);
   for (const example of readExamples(readFileSync('README.md', 'utf8')))
     expect(await paste(example.commands)).toMatch(toPattern(example));
-  expect(await paste('./dev quote --zip 77004 --age 40')).toContain(`from Planbase at ${api}`);
+  if (hasQuotes) expect(await paste('./dev quote --zip 77004 --age 40')).toContain(`from Planbase at ${api}`);
   expect(await paste('./dev env')).toContain(`API_URL=${api}\n`);
   expect(await signIn(engine, api)).toBe('200');
   // It reaches the engines at their published ports.
@@ -342,48 +343,63 @@ test('all containers become healthy and verify passes', async () => {
 
 test('one command loads the examples, and signing in needs no name for the issuer', async () => {
   expect(await runCommand('examples')).toContain('plan 12xvxc345ssdsds-508 was written');
-  expect(await runCommand('quote', '--zip', '77004', '--age', '40')).toContain('Bayou Lantern');
+  if (hasQuotes)
+    expect(await runCommand('quote', '--zip', '77004', '--age', '40')).toContain('Bayou Lantern');
   expect(await signIn(engine, 'http://127.0.0.1:8080')).toBe('200');
   expect(await signIn(engine, 'http://localhost:8080')).toBe('200');
   await doMainJob();
   await expect(runCommand('examples')).rejects.toThrow('plans of your own');
 });
 
-test('the image fetches, imports, exports and publishes plans, as its unprivileged user', async () => {
-  const files = join(engine.root, 'files');
-  mkdirSync(join(files, 'mirror'), { recursive: true });
-  const tables = {
-    'plan-attributes-puf.zip': 'plan-attributes.csv',
-    'benefits-and-cost-sharing-puf.zip': 'benefits.csv',
-    'rate-puf.zip': 'rate.csv',
-    'service-area-puf.zip': 'service-area.csv',
-    'individual_market_medical.zip': 'rating-areas.csv',
-  };
-  for (const [archive, table] of Object.entries(tables)) {
-    const bytes = readFileSync(join(import.meta.dir, '../upgrade/imports/files', table));
-    writeFileSync(join(files, 'mirror', archive), zipSync({ [table]: bytes }));
-  }
-  await engine.run(['chown', '65532', '/files']);
-  const serve = `Bun.serve({ port: 8000, async fetch({ url }) {
+// This case is not in `quotes/test`, because it continues on this file's engine, whose images take minutes to build.
+test.if(hasQuotes)(
+  'the image fetches, imports, exports and publishes plans, as its unprivileged user',
+  async () => {
+    const files = join(engine.root, 'files');
+    mkdirSync(join(files, 'mirror'), { recursive: true });
+    const tables = {
+      'plan-attributes-puf.zip': 'plan-attributes.csv',
+      'benefits-and-cost-sharing-puf.zip': 'benefits.csv',
+      'rate-puf.zip': 'rate.csv',
+      'service-area-puf.zip': 'service-area.csv',
+      'individual_market_medical.zip': 'rating-areas.csv',
+    };
+    for (const [archive, table] of Object.entries(tables)) {
+      const bytes = readFileSync(join(import.meta.dir, '../upgrade/imports/files', table));
+      writeFileSync(join(files, 'mirror', archive), zipSync({ [table]: bytes }));
+    }
+    await engine.run(['chown', '65532', '/files']);
+    const serve = `Bun.serve({ port: 8000, async fetch({ url }) {
     const file = Bun.file('/files/mirror' + new URL(url).pathname);
     return (await file.exists()) ? new Response(file) : new Response('', { status: 404 });
   } })`;
-  const server = ['--name', 'mirror', '--network', 'planbase_default', '--volume', '/files:/files:ro'];
-  await engine.run(['docker', 'run', '--detach', ...server, '--entrypoint', 'bun', 'planbase', '-e', serve]);
-  try {
-    await runCommand('fetch', '2026', '--state', 'TX', '--base-url', 'http://mirror:8000');
-  } finally {
-    await engine.run(['docker', 'rm', '--force', 'mirror']);
-  }
-  // The folder with these example files is read-only.
-  await runCommand('import', 'examples/plans.csv', 'examples/premiums.csv');
-  await runCommand('export', '--out', '/files/plans.ndjson');
-  expect(readFileSync(join(files, 'plans.ndjson'), 'utf8')).toMatch(/LHT-100/);
-  await runCommand('publish', '/files/site');
-  const household = ['--county', '48201', '--age', '40', '--year', '2026'];
-  expect(await runCommand('quote', '--from', '/files/site', ...household)).toContain('Heron Silver');
-  expect(statSync(join(files, 'site/index.html')).uid).toBe(65532);
-});
+    const server = ['--name', 'mirror', '--network', 'planbase_default', '--volume', '/files:/files:ro'];
+    await engine.run([
+      'docker',
+      'run',
+      '--detach',
+      ...server,
+      '--entrypoint',
+      'bun',
+      'planbase',
+      '-e',
+      serve,
+    ]);
+    try {
+      await runCommand('fetch', '2026', '--state', 'TX', '--base-url', 'http://mirror:8000');
+    } finally {
+      await engine.run(['docker', 'rm', '--force', 'mirror']);
+    }
+    // The folder with these example files is read-only.
+    await runCommand('import', 'examples/plans.csv', 'examples/premiums.csv');
+    await runCommand('export', '--out', '/files/plans.ndjson');
+    expect(readFileSync(join(files, 'plans.ndjson'), 'utf8')).toMatch(/LHT-100/);
+    await runCommand('publish', '/files/site');
+    const household = ['--county', '48201', '--age', '40', '--year', '2026'];
+    expect(await runCommand('quote', '--from', '/files/site', ...household)).toContain('Heron Silver');
+    expect(statSync(join(files, 'site/index.html')).uid).toBe(65532);
+  },
+);
 
 interface Targets {
   readonly data: {

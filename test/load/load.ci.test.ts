@@ -2,22 +2,14 @@ import { expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
-import { atEnd, makeFolder } from '../support/at-end.ts';
+import { atEnd } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { api, call, instance, token, until } from '../support/planbase.ts';
 import { largePlan, unique } from '../support/plans.ts';
+import { openLoad } from './run-load.ts';
 
-const folder = makeFolder();
-const report = join(folder, 'report.html');
-
-function startLoad(...args: readonly string[]) {
-  return Bun.spawn([process.execPath, 'workshop/main.ts', 'load', ...args, '--report', report], {
-    env: { ...process.env, PLANBASE_INSTANCE: instance.name },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-}
-
-const runLoad = (...args: readonly string[]) => readEnd(startLoad(...args));
+const { folder, report, startLoad, runLoad } = openLoad();
 
 test('smoke: all checks pass, no write is lost, and all plans are deleted', async () => {
   const { code, output, errors } = await runLoad('smoke', '--rate', '5', '--duration', '2s');
@@ -57,12 +49,6 @@ test('crud: deletes its plans and reports the CPU time of requests', async () =>
   expect(Number(requests)).toBeGreaterThanOrEqual(2 * 9 * 4);
   expect(Number(planbase)).toBeGreaterThan(0);
   expect(Number(all)).toBeGreaterThan(Number(planbase));
-});
-
-test('quotes: every household gets its credit', async () => {
-  const { output } = await runLoad('quotes', '--rate', '5', '--duration', '1s', '--plans', '10');
-  expect(output).toContain('met    checks');
-  expect(output).toContain('Deleted 10 plans');
 });
 
 test('a script removes its own plans without ./dev load, and makes no time series for them', async () => {
@@ -120,7 +106,7 @@ test('exits with 1 if checks fail', async () => {
 test('rejects an unknown script and lists all scripts', async () => {
   const { code, errors } = await runLoad('storm');
   expect(errors).toContain(
-    'crud, freshness, import, quotes, search, smoke, soak, spike, steady, transactions',
+    `crud, freshness, import, ${hasQuotes ? 'quotes, ' : ''}search, smoke, soak, spike, steady, transactions`,
   );
   expect(code).toBe(1);
 });
