@@ -1,10 +1,9 @@
-import { afterAll, expect, spyOn, test } from 'bun:test';
+import { afterAll, expect, test } from 'bun:test';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inVariants, makeVariants, setLimits } from '../../files/checks/variants.fixture.ts';
-import { Edition } from '../../quotes/cli/publish/edition.ts';
-import { addFiles } from '../../quotes/cli/publish/from-files.ts';
+import { listen, named, summary, withRisingCost } from './plan-checks.fixture.ts';
 import { PlanChecks } from './plan-checks.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'planbase-checks-'));
@@ -13,13 +12,6 @@ const input = join(folder, 'plans.ndjson');
 const list = `${input}.findings.ndjson`;
 const { signal } = new AbortController();
 
-async function listen(run) {
-  const lines = [];
-  using _error = spyOn(process.stderr, 'write').mockImplementation((line) => lines.push(line.trimEnd()));
-  await run();
-  return lines;
-}
-
 async function check(plans, { limits, store, after = (_checks) => {} } = {}) {
   const checks = new PlanChecks(input, limits);
   for (const plan of plans) checks.add(plan);
@@ -27,18 +19,6 @@ async function check(plans, { limits, store, after = (_checks) => {} } = {}) {
   return await listen(() => checks.end(store));
 }
 
-const withRisingCost = (number) =>
-  makeVariants(
-    inVariants(['05'], (plan) => Object.assign(plan.benefits[0], { copay: 75 })),
-    { number },
-  );
-const named = (number) => [
-  `Silver ${number} (example.com:11111TX000000${number}:2026):`,
-  expect.stringMatching(
-    /^ {2}Against the law \(variants 04, 05\): Specialist Visit: \$75 copay in Silver 87, but \$70/,
-  ),
-];
-const summary = (plans) => `Checks: ${plans} against the law, and 0 plans only unusual. These are warnings.`;
 const byVariant = (a, b) => a.objectId.slice(-7).localeCompare(b.objectId.slice(-7));
 
 test('the checks report each plan once, even if its variants are scattered in the file', async () => {
@@ -94,17 +74,4 @@ test('variants that the files lack are read from the store', async () => {
   expect(await check([silver87], { store, limits: { waitingBytes: 1e6, lookups: 0 } })).toEqual(alone);
   status = 403;
   expect(await check([silver87], { store })).toEqual(alone);
-});
-
-test('publish reports a plan that fails a check, and still succeeds', async () => {
-  await Bun.write(
-    input,
-    withRisingCost(1)
-      .map((plan) => JSON.stringify(plan))
-      .join('\n'),
-  );
-  const lines = await listen(async () => {
-    expect(await addFiles(new Edition('example.com'), [input], { signal, markets: [] })).toBe(0);
-  });
-  expect(lines.slice(1)).toEqual([...named(1), summary('1 plan')]);
 });

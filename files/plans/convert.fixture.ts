@@ -46,3 +46,10 @@ export async function readStated(
   );
   return items.flatMap((item) => (item.kind === 'plan' ? item.plan : []));
 }
+
+/** Converts files that may be damaged. Whatever would keep a plan from being imported is among what is `said`. */
+export async function convertDamaged(files) {
+  const { plans: result, said, incomplete } = await convertUnchecked(files);
+  // An import refuses rates without a plan, and an invalid plan, such as one with a line break in its name.
+  return { result, said: [...said, ...incomplete, ...result.flatMap((plan) => checkPlan(plan))] };
+}

@@ -1,28 +1,17 @@
 /** Cuts the sample files at every byte. */
+
 import { expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { BlobWriter, TextReader, ZipWriter } from '@zip.js/zip.js';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { openTables } from '../sheets/table.ts';
 import { writeWorkbook } from '../sheets/write-workbook.ts';
 import { convertFiles } from './convert.fixture.ts';
+import { readCuts, testCutImports } from './cut-files.fixture.ts';
 import { openJson } from './json/open-json.ts';
 
 const root = `${import.meta.dir}/../..`;
 const readSample = (path: string) => readFileSync(`${root}/${path}`);
-
-/** Truncates a file at each byte and yields what is read, skipping lengths that are refused with an explanation. */
-async function* readCuts(content, read) {
-  const bytes = Buffer.from(content);
-  for (let length = 1; length < bytes.length; length++) {
-    const result = await read(bytes.subarray(0, length)).catch((error) => {
-      if (!(error instanceof ExplainedError)) throw error;
-    });
-    if (result !== undefined) yield { ...result, rest: bytes.subarray(length).toString() };
-  }
-}
 
 async function readTable(bytes) {
   const [table] = (await openTables(new File([bytes], 'a.csv'))) ?? [];
@@ -48,38 +37,12 @@ test.each(samples)(
   120_000,
 );
 
-/** Lists each value with its path. A plan's own copay is left out, because it follows its benefits. */
-function listValues(value, path = ''): string[] {
-  if (typeof value !== 'object') return path.endsWith('planCostShares/copay') ? [] : [`${path}=${value}`];
-  const toStep = (key, each) =>
-    Array.isArray(value) ? (each.objectId ?? each.ratingArea ?? each.tier) : key;
-  return Object.entries(value).flatMap(([key, each]) => listValues(each, `${path}/${toStep(key, each)}`));
-}
-
 const tables = {
   'table.csv': readSample('test/upgrade/imports/files/table.csv'),
   'table-rates.csv': readSample('test/upgrade/imports/files/table-rates.csv'),
 };
-const imports = [tables, writeMarket([{ number: 1 }]), { 'table.csv.gz': gzipSync(tables['table.csv']) }];
 
-test.each(imports.flatMap((files) => Object.keys(files).map((name) => [name, files])))(
-  'an import of %s warns, refuses, or has only values of the whole file',
-  async (name, files) => {
-    const whole = await convertFiles(files);
-    const values = new Set(listValues(whole.plans));
-    expect(values.size).toBeGreaterThan(0);
-    const read = (bytes) => convertFiles({ ...files, [name]: bytes });
-    for await (const { plans, said, rest } of readCuts(files[name], read)) {
-      const isInLastCell = /^(?:[^,\r\n]+|"[^"]*")(?:[\r\n]|$)/.test(rest);
-      if (isInLastCell || said.some((text) => !whole.said.includes(text))) continue;
-      expect({ rest, others: listValues(plans).filter((each) => !values.has(each)) }).toEqual({
-        rest,
-        others: [],
-      });
-    }
-  },
-  120_000,
-);
+testCutImports([tables, { 'table.csv.gz': gzipSync(tables['table.csv']) }]);
 
 async function toWorkbook() {
   const [header, ...rows] = (await readTable(tables['table.csv'])).rows;

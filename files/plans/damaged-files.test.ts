@@ -1,5 +1,4 @@
 import { expect, test } from 'bun:test';
-import { readCensus } from '../../quotes/people-files/census/read-census.ts';
 import { convertFiles } from './convert.fixture.ts';
 import { MemoryStore } from './store.fixture.ts';
 
@@ -7,16 +6,10 @@ const toTable = (deductible = '0', copay = '5', coinsurance = '', delimiter = ',
   `plan|planYear|planType|state|validFrom|deductible|benefit|covered|copay|coinsurance
 P|2027|PPO|SD|2027-01-01|"${deductible}"|X-ray|yes|"${copay}"|"${coinsurance}"`.replaceAll('|', delimiter);
 
-test('a short last row that also lacks its line end refuses a file of plans, and a census', async () => {
+test('a short last row that also lacks its line end refuses a file of plans', async () => {
   const cut = toTable().replace(/,""$/, '');
   await expect(convertFiles({ 'a.csv': cut })).rejects.toThrow('row 2, after 9 of 10 cells');
   expect((await convertFiles({ 'a.csv': `${cut}\n` })).said).toEqual([]);
-  const census = readCensus(
-    new File(['Name,Age,Tobacco\nAl,40,no\nBo,45'], 'b.csv'),
-    'small-group',
-    '2027-01-01',
-  );
-  await expect(census).rejects.toThrow('b.csv may be cut off: it ends in row 3');
 });
 
 test.each(['$2,0000', '$2,0002500', '1,2345', '1500,000', '0,500'])(

@@ -1,8 +1,8 @@
 /** A doubt holds up its row until a person corrects or confirms it, and is not raised again for a stored value. */
+
 import { expect, test } from 'bun:test';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { describe } from '../sheets/unreadable.ts';
-import { pack, packRows } from '../sheets/workbook.fixture.ts';
+import { pack, toWorkbook } from '../sheets/workbook.fixture.ts';
 import { toDefault } from './catalog/review-types.ts';
 import { openFiles } from './layouts.ts';
 import { MemoryStore } from './store.fixture.ts';
@@ -25,16 +25,6 @@ async function run(store, files, options = {}) {
   });
   return { kinds, cells, said: said.join('\n') };
 }
-
-/** Makes a workbook. A line that begins with `!` is hidden, and a cell that begins with `~` is struck out. */
-const toWorkbook = (text, ...more) =>
-  packRows(
-    text.split('\n').map((line) => ({
-      cells: line.replace(/^!/, '').split(','),
-      attributes: line.startsWith('!') ? 'hidden="1"' : '',
-    })),
-    ...more,
-  );
 
 const tableHeader = 'plan,planYear,planType,validFrom,deductible,benefit,covered,copay,notes';
 const toTable = (deductible, second, day = '2027-01-01') =>
@@ -258,15 +248,6 @@ test('a doubtful date of rates is not raised again when the rates change', async
   ]);
   await run(store, toRates('1.4.2027,300', ''), { isConfirmed: true });
   expect(await run(store, toRates('1.4.2027,310', ''))).toMatchObject({ kinds: ['changed'], cells: [] });
-});
-
-test('a doubtful row in a CMS file stops all plans and markets until it is confirmed', async () => {
-  const store = new MemoryStore();
-  const market = writeMarket([{ number: 1 }, { number: 2 }]);
-  const files = { ...market, 'benefits.csv': toWorkbook(market['benefits.csv'].replace('\n', '\n!')) };
-  expect((await store.import(files)).said.join()).toMatch(/hidden row.*No plan was imported/s);
-  expect(store.contents).toEqual({ plans: [], markets: {} });
-  expect((await store.import(files, { isConfirmed: true })).kinds).toContain('new');
 });
 
 test.each([

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { MemoryStore } from './store.fixture.ts';
 
 const headers = { deductible: 'deductible', price: 'benefit specialist', team: 'custom team (number)' };
@@ -23,7 +22,7 @@ const setters = {
 };
 const edit = (store, name, value, actor = 'bob') =>
   store.edit('A', (plan) => setters[name](plan, value), { actor });
-const remove = (store, id = 'A') => store.write(store.plans[id].objectId, undefined, { actor: 'bob' });
+const remove = (store) => store.write(store.plans.A.objectId, undefined, { actor: 'bob' });
 
 async function run(store, files, options = {}) {
   const decisions = [];
@@ -91,14 +90,6 @@ describe('a deletion', () => {
     });
   });
 
-  test('of a plan from the CMS files is an edit', async () => {
-    const store = new MemoryStore();
-    const files = writeMarket([{ number: 1 }]);
-    await store.import(files);
-    remove(store, '11111TX0010001-01');
-    expect(await run(store, files)).toMatchObject(kept);
-  });
-
   test('is no edit if it undoes an import, or if no file has written the plan', async () => {
     const store = new MemoryStore();
     await run(store, toSheet({}), { changeSet: 'first', reason: 'New prices' });
@@ -158,16 +149,6 @@ describe('an import', () => {
     await store.import(toTable(['01'], 800), { follows: true });
     expect(store.plans['11111TX0000001-00'].planCostShares.deductible).toBe(800);
     expect(await run(store, toTable(['00', '01'], 700))).toMatchObject({ kind: 'changed', said: [] });
-  });
-
-  test('gives a new plan no record if it is from the CMS files, even after a correction', async () => {
-    const store = new MemoryStore();
-    const sources = [];
-    await store.import(writeMarket([{ number: 1 }]), { onDecision: (each) => sources.push(each.sources) });
-    await store.import(writeMarket([{ number: 1, rate: 401 }]), {
-      onDecision: (each) => sources.push(each.sources),
-    });
-    expect(sources).toEqual([undefined, '']);
   });
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { strToU8, zipSync } from 'fflate';
-import { readCensus } from '../../quotes/people-files/census/read-census.ts';
 import { toCsv } from '../sheets/csv.ts';
+import { realNotes } from '../sheets/damage.fixture.ts';
 import { convertFiles } from './convert.fixture.ts';
 import { openJson } from './json/open-json.ts';
 import { openFiles } from './layouts.ts';
@@ -14,23 +14,11 @@ const pack = (files) =>
     level: 0,
   });
 
-test.each([
-  'Covers:\nshots, tests, X-rays, labs, scans, casts, 2 splints, wraps, pads, and drops',
-  'Covers:\nshots,tests,X-rays,labs,scans,casts,splints,wraps,pads,drops',
-  'Codes:\n99201,99202,99203,99204,99205,99211,99212,99213,99214,99215\nAsk us.',
-  'Limits:\r\n\r\nPays $1,500 of $3,000\n\n1,000 a year',
-  'Tiers:\n1,$10\n2,$30\n3,$60\n4,$90\n5,$99',
-  '"Urgent," as the policy defines it',
-  '"A","B"',
-  'Bandages up to 4"',
-  'N/A',
-])('the real note %j is read without a warning', async (note) => {
+test.each(realNotes)('the real note %j is read without a warning', async (note) => {
   expect(await convertFiles({ 'a.csv': toTable(note) })).toMatchObject({
     said: [],
     plans: [{ benefits: [{ notes: note }] }],
   });
-  const census = new File([`Name,Age,Notes\nAl,40,${toCsv([note])}Bo,45,\n`], 'b.csv');
-  expect((await readCensus(census, 'small-group', '2027-01-01')).notes.join()).not.toContain('quotation');
 });
 
 test.each(['NULL', '\\N', 'N/A', 'None'])('%s is not stored as the name of an insurer', async (mark) => {

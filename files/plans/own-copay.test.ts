@@ -1,13 +1,11 @@
 import { describe, expect, test } from 'bun:test';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { exportCatalog } from './catalog/catalog.fixture.ts';
-import { cmsReason } from './revisions.ts';
 import { areSamePlans } from './same-plans.ts';
 import { MemoryStore } from './store.fixture.ts';
 import { PlanTable } from './table/plan-table.ts';
 
 const setCopay = (copay) => (plan) => Object.assign(plan.planCostShares, { copay });
-const readCopay = (store, id = 'A') => store.plans[id].planCostShares.copay;
+const readCopay = (store) => store.plans.A.planCostShares.copay;
 
 async function importFiles(store, files, options?) {
   const reported = [];
@@ -124,16 +122,6 @@ describe.each(layouts)('a table with $layout', ({ header, toRow, write }) => {
     expect(await importFiles(store, exported, { overwrites: true })).toEqual(unchanged);
     expect(readCopay(store)).toBe(300);
   });
-});
-
-test.each([10, 20])('CMS files keep a stored copay of %d', async (copay) => {
-  const id = '11111TX0010001-01';
-  const store = new MemoryStore();
-  await store.import(writeMarket([{ number: 1, rate: 400 }]));
-  store.edit(id, setCopay(copay), { reason: cmsReason, marks: ['clean'] });
-  expect(await importFiles(store, writeMarket([{ number: 1, rate: 400 }]))).toEqual(unchanged);
-  expect(await importFiles(store, writeMarket([{ number: 1, rate: 401 }]))).toEqual(changed);
-  expect(readCopay(store, id)).toBe(copay);
 });
 
 test('plans that differ only by a text that a write would drop are the same', () => {

@@ -84,3 +84,13 @@ export function packRows(rows: readonly FormattedRow[], after = '', parts: Parti
   const styles = '<fonts><font/><font><strike/></font></fonts><cellXfs><xf/><xf fontId="1"/></cellXfs>';
   return pack({ sheets: [['', `<sheetData>${xml.join('')}</sheetData>${after}`]], styles, ...parts });
 }
+
+/** Makes a workbook. A line that begins with `!` is hidden, and a cell that begins with `~` is struck out. */
+export const toWorkbook = (text, ...more) =>
+  packRows(
+    text.split('\n').map((line) => ({
+      cells: line.replace(/^!/, '').split(','),
+      attributes: line.startsWith('!') ? 'hidden="1"' : '',
+    })),
+    ...more,
+  );

@@ -4,9 +4,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { convertCatalog } from '../../../files/plans/catalog/catalog.fixture.ts';
 import { convertFiles } from '../../../files/plans/convert.fixture.ts';
 import { MemoryStore } from '../../../files/plans/store.fixture.ts';
-import { Row, toMarked } from '../../../files/sheets/row.ts';
 import { writeWorkbook } from '../../../files/sheets/write-workbook.ts';
-import { Benefits } from '../../../quotes/plan-files/cms/benefits.ts';
 import { toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { amountFields, toBenefitField } from './cost-fields.ts';
 import { findCustomType, parseCustom } from './custom-values.ts';
@@ -396,16 +394,4 @@ test('a plan table stores the text of a price with a footnote mark, which then h
     planCostShares: { deductible: 750 },
     benefits: [{ text: '$20 if referred1' }],
   });
-});
-
-test('a CMS benefit with a partly struck-out price is not taken for an earlier one with the same text', () => {
-  const columns = new Map(['BenefitName', 'IsCovered', 'CopayInnTier1'].map((name, at) => [name, at]));
-  const benefits = new Benefits({ get: (name) => columns.get(name) ?? -1 });
-  const unreadable = [];
-  const read = (price) => {
-    const row = { cells: ['Specialist Visit', 'Covered', price], columns, place: { file: 'a.xlsx', row: 2 } };
-    return benefits.read(new Row([row], (cell) => unreadable.push(cell)), row, unreadable).copay;
-  };
-  expect([read('$4060'), read(toMarked('$4060', '60'))]).toEqual([4060, undefined]);
-  expect(unreadable).toMatchObject([{ column: 'CopayInnTier1' }]);
 });
