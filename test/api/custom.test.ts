@@ -324,13 +324,10 @@ describe('without a token', async () => {
     expect((await visit('/v1/plans?q=confidential&customWords=true')).status).toBe(401);
   });
 
-  test('no list or quote has a value', async () => {
-    const body = JSON.stringify({ county: '48225', people: [{ age: 40 }] });
+  test('no list has a value', async () => {
     for (const response of [
       await visit('/v1/plans?state=TX&service=specialist'),
       await visit('/v1/plans?state=TX&serviceName=yearly'),
-      await visit('/v1/plans?county=48225&age=40&sort=premium&include=plan'),
-      await visit('/v1/quotes', { 'content-type': 'application/json' }, { method: 'POST', body }),
     ]) {
       const text = await response.text();
       expect(text).toContain(plan.objectId);

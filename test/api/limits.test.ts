@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { Dialogue, importAll, ndjson, planLine, shortAnswer } from '../support/imports.ts';
 import { call, token } from '../support/planbase.ts';
 import { type Plan, planNumber, unique } from '../support/plans.ts';
@@ -79,7 +80,7 @@ test.each([
   ['GET', '/v1/changes', 'event streams', { accept: 'text/event-stream' }],
   ['GET', '/v1/plans/p/revisions', 'searches', {}],
   ['GET', '/v1/plans/p/difference', 'searches', {}],
-  ['GET', '/v1/plans/p/findings', 'searches', {}],
+  ...(hasQuotes ? [['GET', '/v1/plans/p/findings', 'searches', {}]] : []),
   ['GET', '/v1/plans/p?asOf=2026-03-01T00:00:00Z', 'searches', {}],
   ['POST', '/v1/plans/p/revisions/1/undo', 'searches', {}],
 ])('%s %s counts toward the limit on %s of an organization', async (method, path, what, headers) => {

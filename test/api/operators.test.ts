@@ -1,5 +1,7 @@
 /** An ID is unique only in its organization, so a caller who sees them all must never get a guess. */
+
 import { expect, test } from 'bun:test';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { importAll } from '../support/imports.ts';
 import { walk } from '../support/pages.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';
@@ -49,10 +51,9 @@ test('every request for an ID that two other organizations have is refused, unti
   const revision = Number(revisions[1]);
   const requests = [
     ['GET', path],
-    ...['?asOf=2999-01-01T00:00:00Z', '/revisions', '/indexing', '/findings'].map((end) => [
-      'GET',
-      path + end,
-    ]),
+    ...['?asOf=2999-01-01T00:00:00Z', '/revisions', '/indexing', ...(hasQuotes ? ['/findings'] : [])].map(
+      (end) => ['GET', path + end],
+    ),
     ['GET', `${path}/difference?with=${id}`],
     ['GET', `/v1/objects/${id}:care`],
     ['GET', `/v1/elastic/plans/_doc/${id}`],
@@ -101,20 +102,6 @@ test("a new plan is checked against its own organization's plan, although others
   expect(answers.map(({ status }) => status)).toEqual([422, 422, 422]);
   const repeated = await send('POST', '/v1/plans', {}, toPlan(id, b, 9));
   expect(repeated.body.type).toBe('urn:planbase:problem:already-exists');
-});
-
-test('a list with a county is about one organization, also if the county is read from the text', async () => {
-  const id = unique();
-  const premiums = [{ ratingArea: 1, counties: ['48201'], prices: { 0: 500 } }];
-  for (const org of [a, own])
-    await send('POST', '/v1/plans', { prefer: 'wait=30' }, { ...toPlan(id, org), planYear: 2027, premiums });
-  const listOrgs = async (query: string) =>
-    (await get(`/v1/plans?objectId=${id}&${query}`)).body.items.map(({ _org }) => _org);
-  for (const place of ['county=48201', 'q=77004&include=reading'])
-    expect([await listOrgs(place), await listOrgs(`${place}&org=${a}`)]).toEqual([[own], [a]]);
-  // A list of all organizations would lose the remaining plan's rate card here.
-  await send('DELETE', `/v1/plans/${id}`, { ...any, ...named(a), prefer: 'wait=30' });
-  expect(await listOrgs('q=77004&include=reading')).toEqual([own]);
 });
 
 test('a revision says whose plan an undo means', async () => {
@@ -240,8 +227,6 @@ test('with AUTH_ORGS=off, an ID that is already shared is refused, and no other 
   expect(await sendOff('GET', shared.path)).toMatchObject(ambiguous);
   expect(await sendOff('DELETE', shared.path, any)).toMatchObject(ambiguous);
   expect(await sendOff('POST', '/v1/plans', {}, toPlan(shared.id, own))).toMatchObject(ambiguous);
-  for (const place of ['county=48201', 'q=77004&include=reading'])
-    expect((await sendOff('GET', `/v1/plans?${place}`)).status).toBe(400);
   expect((await sendOff('DELETE', shared.path, { ...any, ...named(a) })).status).toBe(204);
   expect((await sendOff('GET', shared.path)).body._org).toBe(b);
   expect((await sendOff('GET', `${shared.path}/revisions`)).body.items.map(({ _org }) => _org)).not.toContain(

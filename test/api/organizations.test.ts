@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import type { components } from '../../src/routes/generated/types.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { importAll } from '../support/imports.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';
 import { type Plan, planNumber, unique } from '../support/plans.ts';
@@ -49,7 +50,7 @@ describe("another organization's objectIds", () => {
       ['GET', '/v1/plans/:id/indexing'],
       ['GET', '/v1/plans/:id?asOf=2999-01-01T00:00:00Z'],
       ['GET', '/v1/plans/:id/difference'],
-      ['GET', '/v1/plans/:id/findings'],
+      ...(hasQuotes ? [['GET', '/v1/plans/:id/findings']] : []),
       ['GET', `/v1/plans/:id/difference?to=${created.headers.get('change-token')}`],
       ['GET', `/v1/plans/${own.objectId}/difference?with=:id`],
       ['POST', `/v1/plans/:id/revisions/${created.headers.get('change-token')}/undo`],

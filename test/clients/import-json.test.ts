@@ -19,15 +19,14 @@ const saying = (code: number, text: string) => ({ code, output: expect.stringCon
 const listIds = () => bodies().map(({ objectId }) => objectId);
 
 test.each([
-  ['mentions quotes if the API gives them', undefined, true],
-  ['does not mention quotes with INSURANCE=off', problem('insurance-off'), false],
-  ['succeeds although the API cannot say whether it gives quotes', { status: 500, body: {} }, false],
-])('import --wait %s', async (_, answer, mentionsQuotes) => {
+  ['does not mention quotes with INSURANCE=off', problem('insurance-off')],
+  ['succeeds although the API cannot say whether it gives quotes', { status: 500, body: {} }],
+])('import --wait %s', async (_, answer) => {
   importer.gateway = async ({ url }, forward) =>
-    answer && url.includes('/findings') ? Response.json(answer.body, { status: answer.status }) : forward();
+    url.includes('/findings') ? Response.json(answer.body, { status: answer.status }) : forward();
   const result = await run(toLines(first), '--wait');
   expect(result).toMatchObject(saying(0, 'Search has caught up.'));
-  expect(/quote/i.test(result.output)).toBe(mentionsQuotes);
+  expect(result.output).not.toMatch(/quote/i);
 });
 
 test.each([[[]], [['--replace']]])('only the refused lines fail, with the options %j', async (options) => {
@@ -295,20 +294,6 @@ test('warns of a variant that will not fit the stored ones, also in a dry run', 
   expect((await run(toLines(variants[3]))).output).not.toContain(warning);
   for (const option of ['--dry-run', '--replace'])
     expect(await run(undefined, option)).toMatchObject(saying(0, warning));
-});
-
-test('a new silver plan counts toward the tax credit of a declared market', async () => {
-  const market = { state: 'TX', planYear: 2027, market: 'Individual', metalLevel: 'Silver', ehbShare: 1 };
-  const silver = (id, rate) =>
-    brief(id, { ...market, premiums: [{ ratingArea: 10, counties: ['48201'], prices: { 0: rate } }] });
-  const readBenchmark = async () => {
-    const household = { planYear: 2027, county: '48201', income: 30_000, people: [{ age: 34 }] };
-    return (await (await importer.send('me', 'POST', '/v1/quotes', household)).json()).subsidy.benchmark;
-  };
-  await run(toLines(silver('a', 500), silver('b', 520)), '--whole-market');
-  expect(await readBenchmark()).toBe(520);
-  await run(toLines(silver('c', 400)));
-  expect(await readBenchmark()).toBe(500);
 });
 
 test('several batches are on their way at once, and a lost response stores no plan twice', async () => {

@@ -4,10 +4,6 @@ import { join, relative, resolve } from 'node:path';
 import { openInstance } from '../../local/instance.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
-import { token } from '../support/planbase.ts';
-import { readExamples } from '../tutorial/examples.ts';
-import { expectNoStaleEdit, expectShownOutput, listExamples } from '../tutorial/follow.ts';
-import { listPages } from '../tutorial/pages.ts';
 import { newCustomer } from './customer.ts';
 import { readSnippets } from './snippets.ts';
 
@@ -45,21 +41,6 @@ async function listPlans(): Promise<Plan[]> {
   const lines = (await (await customer.as('ann', 'GET', '/v1/exports')).text()).trim().split('\n');
   return lines.map((line) => JSON.parse(line));
 }
-
-test.each(listPages('quotes/docs/insurance/api.md'))(
-  'the commands of %s print what it shows',
-  async (_, page) => {
-    const ownToken = await token({ org: customer.org });
-    const read = (text: string) =>
-      readExamples(
-        text
-          .replaceAll('http://127.0.0.1:17480', customer.url)
-          .replaceAll('example.com', customer.org)
-          .replaceAll('$(./dev token)', ownToken),
-      );
-    expectNoStaleEdit(page, await expectShownOutput(listExamples(page, read), process.env));
-  },
-);
 
 test('the Python quickstart finds its plan by the patched deductible, and leaves no plan behind', async () => {
   const before = await listPlans();

@@ -22,7 +22,7 @@ afterAll(async () => {
     await call('DELETE', `/v1/plans/${objectId}`, { headers: { ...headers, 'if-match': '*' } });
 });
 
-test('the example plans answer the question of the tour, and are written once', async () => {
+test('the example plans become searchable, and are written once', async () => {
   await write();
   await write();
   expect(printed).toEqual([
@@ -33,11 +33,6 @@ test('the example plans answer the question of the tour, and are written once', 
     if ((await list('/v1/plans?include=total')).total === 12) break;
     await Bun.sleep(100);
   }
-  const { items } = await list('/v1/plans?planYear=2026&county=48201&age=40&metalLevel=Silver&sort=premium');
-  expect(items).toMatchObject([
-    { planName: 'Cedar Basic Silver', premium: 407.36 },
-    { planName: 'Larkspur Silver 3500', premium: 423.53 },
-  ]);
 });
 
 test('plans of any organization that are no examples are found', async () => {

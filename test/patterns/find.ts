@@ -18,15 +18,17 @@ interface FoundPatterns {
 
 const folder = join(import.meta.dir, '../..');
 
-/** Returns every regular expression in `src`, `files`, and `quotes`, including patterns of the contract in generated code, but no tests. */
-export async function findPatterns(): Promise<FoundPatterns> {
+/**
+ * Returns every regular expression in some folders, including patterns of the contract in generated code, but no tests.
+ *
+ * @param folders a glob
+ * @param leftOut matches the paths of further files to skip
+ */
+export async function findPatterns(folders: string, leftOut: RegExp): Promise<FoundPatterns> {
   const patterns: FoundPattern[] = [];
   const dynamic: string[] = [];
-  for await (const file of new Glob('{src,files,quotes}/**/*.{ts,js}').scan({ cwd: folder })) {
-    // In clients, a slow expression would stop only whoever has typed the text or opened the file.
-    if (/^(?:files\/(?:sheets|plans|columns)|quotes\/(?:cli|web|comparison|people-files))\//.test(file))
-      continue;
-    if (/\.(?:test|fixture|test-d|d)\.ts$/.test(file)) continue;
+  for await (const file of new Glob(`${folders}/**/*.{ts,js}`).scan({ cwd: folder })) {
+    if (leftOut.test(file) || /\.(?:test|fixture|test-d|d)\.ts$/.test(file)) continue;
     const text = await Bun.file(join(folder, file)).text();
     const found = findPatternsIn(ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true), file);
     patterns.push(...found.patterns);

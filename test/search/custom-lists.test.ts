@@ -5,21 +5,9 @@ import { call } from '../support/planbase.ts';
 import { startApi } from '../support/role.ts';
 import { createPlans } from '../support/searchable.ts';
 import { seed } from '../support/seed.ts';
+import { list, listToEnd, toNames } from './list-pages.ts';
 import { makeOrg } from './own-org.ts';
 import { searchAs } from './plain-index.ts';
-
-async function list({ headers }, query) {
-  const response = await call('GET', `/v1/plans?${new URLSearchParams(query)}`, { headers });
-  return { ...(await response.json()), status: response.status, link: response.headers.get('link') };
-}
-const toNames = ({ items }) => items.map(({ objectId }) => objectId.split(':')[1]);
-
-async function listToEnd(owner, query) {
-  const page = await list(owner, query);
-  expect(page).toMatchObject({ status: 200 });
-  const next = page.link?.match(/\?(.*)>/)[1];
-  return [...toNames(page), ...(next ? await listToEnd(owner, next) : [])];
-}
 
 /** Each value in the order of a sort, with what it is as a number or as a day. */
 const values = [
@@ -236,24 +224,6 @@ test.each([' ', '"', 'ab '.repeat(66), 'boxes '.repeat(32), 'x-ray '.repeat(16)]
     expect(await list(worded, `q=${q}&${conditions}&${understood}`)).toMatchObject({ status: 200 });
   },
 );
-
-test("a county's list has custom conditions, words, and sorts, too", async () => {
-  const owner = await makeOrg();
-  const priced = (fee) => ({
-    planYear: 2026,
-    validFrom: '2026-01-01',
-    premiums: [{ ratingArea: 1, counties: ['01001'], prices: { 0: 100 * fee } }],
-    custom: { fee, notes: 'Telehealth' },
-  });
-  await create(
-    owner,
-    [1, 2, 3].map((fee) => [`p${fee}`, priced(fee)]),
-  );
-  const find = (query) => listToEnd(owner, `county=01001&age=40&limit=1&custom=fee>%3D2&${query}`);
-  expect(await find('sort=premium')).toEqual(['p2', 'p3']);
-  expect(await find(`sort=premium&q=telehealth&${understood}`)).toEqual(['p2', 'p3']);
-  expect(await find('customSort=-fee')).toEqual(['p3', 'p2']);
-});
 
 test('custom, customSort, and customWords need a token, even where plans are public', async () => {
   const { url } = await startApi({ PUBLIC_ORG: worded.org });

@@ -16,8 +16,16 @@ const everyday = [
   'I need a',
 ];
 
-/** Returns some of a plan's facts among everyday words, in any order, and the filters for the same facts. */
-export function makePhrase(plan: Plan, random: Random): { q: string; filters: Record<string, string> } {
+/**
+ * Returns some of a plan's facts among everyday words, in any order, and the filters for the same facts.
+ *
+ * @param hasCounties whether a county may be among the facts, which only quotes can list
+ */
+export function makePhrase(
+  plan: Plan,
+  random: Random,
+  hasCounties: boolean,
+): { q: string; filters: Record<string, string> } {
   const { issuer = '', state = '', metalLevel = '', planType, planYear, attributes, premiums = [] } = plan;
   const { deductible } = plan.planCostShares;
   const dollars = `$${deductible.toLocaleString('en-US')}`;
@@ -28,7 +36,7 @@ export function makePhrase(plan: Plan, random: Random): { q: string; filters: Re
     [{ metalLevel }, metalLevel, `${metalLevel} level`],
     [{ planType }, planType, `${planType}s`],
     [{ planYear }, `${planYear}`, `for ${planYear}`],
-    random.chance(0.5)
+    random.chance(0.5) || !hasCounties
       ? [{ state }, state, `${states[state]}`, `in ${states[state]}`]
       : [{ county }, place, `in ${place.slice(0, -', XX'.length)}`],
     random.chance(0.5)

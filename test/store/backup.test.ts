@@ -3,7 +3,6 @@ import { readdirSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { names as drugNames, makeLists } from '../../quotes/rules/drugs/drugs.fixture.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { tree } from '../../src/es/generated/tree.ts';
 import {
@@ -190,7 +189,13 @@ test('a restore keeps the links of changes, and invents none', async () => {
 
 test('drug lists and names are restored', async () => {
   const market = { org: 'o', state: 'TX', planYear: 2027 };
-  const lists = makeLists({ '11111TX0010001': [[7, 'GENERIC']] });
+  const lists = {
+    date: '2026-11-01',
+    rxcuiSteps: [7],
+    terms: [{ tiers: ['GENERIC'] }],
+    lists: [{ planIds: ['11111TX0010001'], terms: [1] }],
+  };
+  const drugNames = { items: [{ name: 'Velostatin (Oral Pill)', products: [{ rxcui: '7' }] }] };
   await writeDrugLists(store, market, '11111', lists);
   await writeDrugNames(store, 'o', drugNames);
   await write(await read());

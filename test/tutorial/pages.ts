@@ -63,8 +63,12 @@ const release = releases.at(-1);
 
 /** Returns undefined if the last release has no such page, or if this is a shallow clone without that commit. */
 export function readReleasedPage(path: string): string | undefined {
-  const { success, stdout } = Bun.spawnSync(['git', 'show', `${release.commit}:${path}`]);
-  return success ? stdout.toString() : undefined;
+  // In 2.0.0, the manual of quotes was a part of `docs/`.
+  for (const candidate of new Set([path, path.replace(/^quotes\/docs\//, 'docs/')])) {
+    const { success, stdout } = Bun.spawnSync(['git', 'show', `${release.commit}:${candidate}`]);
+    if (success) return stdout.toString();
+  }
+  return undefined;
 }
 
 /** Returns the fenced blocks that name a language: commands, programs, and shown output. */

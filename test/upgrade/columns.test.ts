@@ -7,7 +7,6 @@ import { parseCustomHeader } from '../../files/plans/catalog/columns.ts';
 import { customTypeNames } from '../../files/plans/catalog/custom-cells.ts';
 import { parseMeaning, shares, terms } from '../../files/plans/catalog/meanings.ts';
 import { defaultHeader } from '../../files/plans/catalog/review-types.ts';
-import { readCensus } from '../../quotes/people-files/census/read-census.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { catalogs, toPlansPath, toSavedPath, toSheetPath } from './columns.ts';
@@ -41,18 +40,6 @@ describe.each(listWith('columns'))('the columns that $name saved', (release) => 
 
   test('open whole', async () => {
     expect(await readSaved(toSavedPath(release))).toEqual(JSON.parse(original));
-  });
-
-  test('give the same people of a census', async () => {
-    const saved = await readSaved(toSavedPath(release));
-    const census = await readCensus(Bun.file(toSheetPath('census')), 'small-group', '2026-01-01', { saved });
-    expect(census.employees.map(({ facts }) => facts.people)).toEqual([
-      [
-        { age: 41, relationship: 'self' },
-        { age: 39, relationship: 'spouse' },
-      ],
-      [{ age: 35, relationship: 'self' }],
-    ]);
   });
 });
 

@@ -1,44 +1,69 @@
+/** The markets and drug lists that a release has stored. All of this is the store's own, and needs no quotes. */
 import { expect } from 'bun:test';
-import { expectImported, toId } from '../../quotes/test/upgrade/imported-market.ts';
+import { join } from 'node:path';
 import { runCommand } from '../support/command.ts';
-import { openStack } from '../support/stack.ts';
+import { openStack, type Stack } from '../support/stack.ts';
 import { expectChangeSets, hasChangeSets } from './change-sets.ts';
 import { request } from './checks.ts';
 import { expectFacts, hasFacts } from './facts.ts';
-import { importOrg, toFormerPlan } from './imports.ts';
-import type { Release } from './releases.ts';
+import { importOrg } from './imports.ts';
+import { findFor, type Release } from './releases.ts';
 import { expectSharedIds } from './shared-ids.ts';
 import { restore } from './store.ts';
 
-async function expectMarket(base: string, release: Release): Promise<void> {
-  const read = async (path: string) => (await request(base, 'GET', path)).json();
-  const ask = async (body: object) =>
-    (await request(base, 'POST', '/v1/quotes', { org: importOrg, ...body })).json();
-  const former = toFormerPlan(await read(`/v1/plans/${toId('01', 2026)}`));
-  expect((await request(base, 'POST', '/v1/plans', former)).status).toBe(201);
-  await expectImported(release, ask, await read(`/v1/drug-names?org=${importOrg}`));
-}
-
-/** Checks that a recorded store has what its release made of `imports/files`, besides the plans. */
-export async function expectStoredMarket(release: Release): Promise<void> {
-  await using store = await restore(release.file);
-  await expectMarket((await store.start('api')).url, release);
-}
-
-/** Checks the same of a release's backup, and its change sets and shared IDs. */
-export async function expectRestoredMarket(release: Release): Promise<void> {
+/** Restores a backup into a new store, on which no process runs yet. */
+export async function restoreBackup(folder: string): Promise<Stack & AsyncDisposable> {
   const stack = await openStack();
-  await using _ = { [Symbol.asyncDispose]: stack.stop };
-  const restored = await runCommand(
-    ['restore', `${import.meta.dir}/backups/${release.commit}`],
-    stack.settings,
-  );
-  expect(restored).toMatchObject({ code: 0 });
-  const [api] = await Promise.all([stack.start('api'), stack.start('search-consumer')]);
-  await expectMarket(api.url, release);
+  try {
+    expect(await runCommand(['restore', folder], stack.settings)).toMatchObject({ code: 0 });
+    return { ...stack, [Symbol.asyncDispose]: stack.stop };
+  } catch (error) {
+    await stack.stop();
+    throw error;
+  }
+}
+
+export const toBackupPath = ({ commit }: Release): string => `${import.meta.dir}/backups/${commit}`;
+
+/** Returns what the release has made of `imports/files`, besides the plans, and checks that no part is missing. */
+async function readMarket(base: string, { commit }: Release) {
+  const read = async (path: string) => (await request(base, 'GET', `${path}?org=${importOrg}`)).json();
+  const declaration = await read('/v1/markets/TX/2026');
+  expect(declaration.benchmarkPlans[0].objectIds).toContain(`${importOrg}:77701TX0010001-01:2026`);
+  expect(declaration.zipCodes).toContainEqual(expect.objectContaining({ zipCode: '77004' }));
+  if (!findFor(commit, { '06dd27fa': true })) return { declaration };
+
+  const drugLists = await read('/v1/markets/TX/2026/drug-lists/77701');
+  expect(drugLists.lists.flatMap(({ planIds }) => planIds)).toContain('77701TX0010001');
+  const drugNames = await read('/v1/drug-names');
+  expect(drugNames.items.map(({ name }) => name)).toContain('LIPREX (Oral Pill)');
+  return { declaration, drugLists, drugNames };
+}
+
+/**
+ * Checks that a recorded store has its market, and that today's backup and restore keep that.
+ *
+ * @param backups a folder for the backup
+ */
+export async function expectMarketKept(release: Release, backups: string): Promise<void> {
+  await using store = await restore(release.file);
+  const market = await readMarket((await store.start('api')).url, release);
+  const folder = join(backups, store.names.scope);
+  expect(await runCommand(['backup', folder], store.settings)).toMatchObject({ code: 0 });
+  await using restored = await restoreBackup(folder);
+  expect(await readMarket((await restored.start('api')).url, release)).toEqual(market);
+}
+
+/** Checks that a release's own backup has its market, its change sets, and its shared IDs. */
+export async function expectBackupRestores(release: Release): Promise<void> {
+  await using stack = await restoreBackup(toBackupPath(release));
+  const { url } = await stack.start('api');
+  await readMarket(url, release);
   if (!hasChangeSets(release.commit)) return;
-  await Promise.all([stack.start('relay'), stack.start('history-consumer')]);
-  await expectChangeSets(api.url);
-  if (hasFacts(release.commit)) await expectFacts(api.url);
-  if (release.format >= 4) await expectSharedIds(api.url, stack.names);
+  await Promise.all(
+    (['relay', 'search-consumer', 'history-consumer'] as const).map((role) => stack.start(role)),
+  );
+  await expectChangeSets(url);
+  if (hasFacts(release.commit)) await expectFacts(url);
+  if (release.format >= 4) await expectSharedIds(url, stack.names);
 }

@@ -1,7 +1,6 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { priceYear } from '../../../quotes/rules/drugs/price-year.ts';
-import { sumCareCost } from './care-cost.ts';
+import { CareLedger, sumCareCost } from './care-cost.ts';
 
 const terms = (deductibleApplies, more) => ({ covered: true, deductibleApplies, ...more });
 const limits = {
@@ -30,9 +29,15 @@ const use = (service, dollars, count = 1, days = 1) => ({
   count,
   days,
 });
+
+/** Takes a list of care for each person. */
 function priceCare(plan, care) {
-  const { cost, unknownService } = priceYear(plan, care, [], undefined);
-  return unknownService === undefined ? cost : { unknownService };
+  const ledger = new CareLedger(plan, care.length);
+  for (const uses of care) {
+    ledger.nextPerson();
+    for (const each of uses) if (!ledger.add(each)) return { unknownService: each.service };
+  }
+  return ledger.cost;
 }
 
 const price = (...care) => priceCare({ limits, benefits }, care);

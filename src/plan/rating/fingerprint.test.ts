@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { county, makeMarket, makePlan } from '../../../quotes/rules/market.fixture.ts';
 import { confirmSource, Fingerprints, settleSources, toFingerprint } from './fingerprint.ts';
+import { county, makeMarket, makePlan } from './market.fixture.ts';
 import { toPlanCard } from './rate-card.ts';
 
 const source = { publisher: 'CMS', landscape: 'agrees' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { ask, makeMarket, makePlan } from '../../../quotes/rules/market.fixture.ts';
+import { makePlan } from './market.fixture.ts';
 import { toPlanCard } from './rate-card.ts';
 
 const make = (variant, more = {}) =>
@@ -22,10 +22,4 @@ test.each([
   ['the variant with limited cost sharing', false, make('03')],
 ])('%s is HSA-eligible: %p', (_, isEligible, plan) => {
   expect(toPlanCard(plan).isHsaEligible).toBe(isEligible);
-});
-
-test('a bronze plan that is bought off the exchange is HSA-eligible only if the exchange offers it, too', () => {
-  const request = { exchange: 'off', filter: { isHsaEligible: true } };
-  const count = (...plans) => ask([], request, { market: makeMarket(plans) }).total;
-  expect({ both: count(make('00'), make('01')), alone: count(make('00')) }).toEqual({ both: 1, alone: 0 });
 });

@@ -44,7 +44,7 @@ test.concurrent('reads, lists, and their cursors are the same', () =>
     const { send, must, read } = member;
     const { id, path, serviceId } = sample;
     const paths = [
-      ...['', '/indexing', '/findings'].map((end) => path + end),
+      ...['', '/indexing'].map((end) => path + end),
       ...[id, serviceId].map((each) => `/v1/objects/${each}`),
       `/v1/elastic/plans/_doc/${id}`,
       '/v1/exports?hasSources=true',
@@ -56,6 +56,8 @@ test.concurrent('reads, lists, and their cursors are the same', () =>
     for (const each of paths) await send('GET', each);
     await createAll(member, sample);
     for (const each of paths) await must('GET', each);
+    await must('PATCH', '/v1/markets/TX/2027', { benchmarkPlans: [{ kind: 'silver', objectIds: [id] }] });
+    await must('GET', '/v1/markets/TX/2027');
     await must('GET', '/v1/schema');
     const schema = { type: 'object', required: ['fee'], properties: { fee: { type: 'number' } } };
     await must('PUT', '/v1/schema?isDryRun=true', { plan: schema });
@@ -136,31 +138,6 @@ test.concurrent('revisions, change sets, and the feed are the same', () =>
     }
     await must('GET', `/v1/change-sets?objectId=${id}`);
     expect((await read(`/v1/changes?since=${since}`)).items).toMatchObject(Array(4).fill({ objectId: id }));
-  }));
-
-test.concurrent('quotes and premiums are the same, and follow a change', () =>
-  expectSameResponses(async ({ must, read, createAll }, sample) => {
-    const toPremiums = (price) => [{ ratingArea: 1, counties: ['48201'], prices: { 0: price } }];
-    const rated = {
-      planYear: 2027,
-      state: 'TX',
-      metalLevel: 'Silver',
-      ehbShare: 1,
-      premiums: toPremiums(500),
-    };
-    const ids = listOtherIds(sample).slice(0, 3);
-    await createAll(ids.map((id) => toBriefPlan(id, rated)));
-    await must('PATCH', '/v1/markets/TX/2027', { benchmarkPlans: [{ kind: 'silver', objectIds: ids }] });
-    const household = { county: '48201', planYear: 2027, income: 30_000, people: [{ age: 40 }] };
-    const quote = async () =>
-      (await must('POST', '/v1/quotes', household)).body.items.map(({ premium }) => premium);
-    expect(await quote()).toEqual([500, 500, 500]);
-    await must('PATCH', `/v1/plans/${ids[1]}`, { premiums: toPremiums(400) }, any);
-    await must('DELETE', `/v1/plans/${ids[2]}`, undefined, any);
-    expect(await quote()).toEqual([400, 500]);
-    expect((await read('/v1/plans?county=48201&age=40&sort=premium')).items).toHaveLength(2);
-    await must('GET', '/v1/markets/TX/2027');
-    await must('GET', '/v1/markets/TX/2027/positions');
   }));
 
 test.concurrent('asking for a qualified key, or for a field that is made from one, gets the same', () =>

@@ -149,24 +149,3 @@ test.concurrent("an operator's search by parent finds the children of both plans
   const { hits } = await (await call('POST', '/v1/search', { body: { query }, headers: operator })).json();
   expect(hits.map(({ source }) => source._org).sort()).toEqual([north.org, south.org].sort());
 });
-
-test.concurrent('a quote follows the change of a plan that is too large to be read at once', async () => {
-  const [id, north, south] = [unique(), await openMember(), await openMember()];
-  const toPlan = (price, more = {}) =>
-    toBriefPlan(id, {
-      planYear: 2027,
-      premiums: [{ ratingArea: 1, counties: ['48201'], prices: { 0: price } }],
-      ...more,
-    });
-  for (const { create } of [north, south]) await create(toPlan(500));
-  const household = { county: '48201', planYear: 2027, people: [{ age: 40 }] };
-  const quote = async () => (await south.must('POST', '/v1/quotes', household)).body.items;
-  expect(await quote()).toMatchObject([{ objectId: id, premium: 500 }]);
-  const benefits = Array.from({ length: 50 }, (_, at) => ({
-    name: `Care ${at}`,
-    covered: true,
-    notes: '😀'.repeat(700),
-  }));
-  await south.must('PUT', `/v1/plans/${id}`, toPlan(400, { benefits }), any);
-  expect(await quote()).toMatchObject([{ objectId: id, premium: 400 }]);
-});

@@ -97,12 +97,6 @@ test.each([
 test('an _msearch is not kept if one of its searches is not', () =>
   expectNeverKept(asLines, ['/v1/elastic/_msearch', toLines([{}, { query: createdBefore('now') }, {}])]));
 
-test('a list with prices is never kept', async () => {
-  for (const query of ['county=48201&age=40', 'q=plans+in+houston+texas&include=reading'])
-    for (let count = 0; count < 3; count++)
-      expect((await ask(ours.headers, [`/v1/plans?${query}`])).cacheStatus).toMatch(/fwd=(miss|bypass)$/);
-});
-
 const byStatus = toSearch({ query: { term: { 'custom.status': 'Active' } } });
 const isCount = (sent) => sent.includes('"each"');
 

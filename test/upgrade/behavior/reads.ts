@@ -1,20 +1,27 @@
 import type { Random } from '../../../workshop/chaos/random.ts';
 import { randomAggregations, randomQuery, randomSort } from '../../search/generated-requests.ts';
 import { amounts, words } from '../../search/plans.ts';
+import { hasQuotes } from '../../support/has-quotes.ts';
 import { planNumber } from '../../support/plans.ts';
 import type { Client } from './client.ts';
 import { importPlans, makePlan, market, org, planIds } from './writes.ts';
 
 const vocabulary = { ids: planIds, orgs: [org], names: words, words };
 
-/** Requests that change nothing. A program may send any of them between a write and its search for it. */
-export const reads: ((client: Client, random: Random, id: string) => Promise<unknown>)[] = [
-  (client) => client.get(market),
+type Read = (client: Client, random: Random, id: string) => Promise<unknown>;
+
+const readsOfQuotes: Read[] = [
   (client) => client.get(`${market}/positions`),
   (client, random) => {
     const people = [{ age: random.integer(21, 64) }];
     return client.send('POST', '/v1/quotes', { county: '48201', planYear: 2027, people });
   },
+];
+
+/** Requests that change nothing. A program may send any of them between a write and its search for it. */
+export const reads: Read[] = [
+  (client) => client.get(market),
+  ...(hasQuotes ? readsOfQuotes : []),
   async (client, _, id) => {
     const { etag = '"1"' } = (await client.send('HEAD', `/v1/plans/${id}`)).headers;
     await client.get(`/v1/plans/${id}`, { 'if-none-match': etag });
