@@ -18,7 +18,7 @@ import {
 } from '../../../test/tutorial/follow.ts';
 import { type Edit, listPages, type Page } from '../../../test/tutorial/pages.ts';
 import { openMarkets } from '../../published/open-markets.ts';
-import { startCms } from '../published/cms-site.ts';
+import { startCms } from './cms-site.ts';
 
 const cms = await startCms();
 for (const year of [2026, 2027]) cms.serve(year, { TX: { 11111: 400, 22222: 450 } });
