@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'bun:test';
 import { join } from 'node:path';
 import { SearchProgress } from '../../cli/import/search-progress.ts';
-import { makeMarketFiles } from '../fixtures/market-files.ts';
+import { makeMarketFiles } from '../../quotes/test/fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, call, control, token, until, untilSearchable } from '../support/planbase.ts';

@@ -2,9 +2,9 @@ import { expect, test } from 'bun:test';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
-import { makeMarketFiles } from '../../../test/fixtures/market-files.ts';
 import { makeFolder } from '../../../test/support/at-end.ts';
 import { readEnd } from '../../../test/support/command.ts';
+import { makeMarketFiles } from '../../test/fixtures/market-files.ts';
 import { FileServer } from './file-server.fixture.ts';
 
 const has = expect.stringContaining;

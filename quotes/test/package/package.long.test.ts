@@ -2,8 +2,8 @@ import { expect, test } from 'bun:test';
 import { appendFileSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listPageSources } from '../../../src/lib/page-sources.ts';
-import { makeMarketFiles } from '../../../test/fixtures/market-files.ts';
 import { describeInstalled, instance } from '../../../test/package/installed.ts';
+import { makeMarketFiles } from '../fixtures/market-files.ts';
 
 describeInstalled(({ home, run, planbase }) => {
   test('quotes and publishes without installing or starting an engine', async () => {

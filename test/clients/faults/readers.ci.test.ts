@@ -4,9 +4,9 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Follower } from '../../../docs/follower.ts';
 import { manifestPath } from '../../../quotes/published/format.ts';
+import { writeMarket } from '../../../quotes/test/clients/cms-market.ts';
 import { readEnd } from '../../support/command.ts';
 import { planNumber } from '../../support/plans.ts';
-import { writeMarket } from './market.ts';
 import { openSite, parseLines, summarize } from './site.ts';
 import { type Client, expectSameTarget, seeds, shortenExport } from './trial.ts';
 

@@ -1,11 +1,11 @@
 /** An import downloads only the stored plans that it needs, and decides as if it had all of them. */
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
+import { atEnd, makeFolder } from '../../../test/support/at-end.ts';
+import { readEnd } from '../../../test/support/command.ts';
+import { api, call, token } from '../../../test/support/planbase.ts';
+import { unique } from '../../../test/support/plans.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
-import { atEnd, makeFolder } from '../support/at-end.ts';
-import { readEnd } from '../support/command.ts';
-import { api, call, token } from '../support/planbase.ts';
-import { unique } from '../support/plans.ts';
 
 const org = `${unique()}.example`;
 const bearer = await token({ org });

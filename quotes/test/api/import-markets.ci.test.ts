@@ -1,13 +1,13 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
-import { toRow, writeLandscape } from '../../quotes/plan-files/landscape/landscape.fixture.ts';
-import { FilesApi, SinglePlans } from '../../web/ui/worker/api.ts';
+import { makeFolder } from '../../../test/support/at-end.ts';
+import { readEnd } from '../../../test/support/command.ts';
+import { api, call, token, until } from '../../../test/support/planbase.ts';
+import { unique } from '../../../test/support/plans.ts';
+import { FilesApi, SinglePlans } from '../../../web/ui/worker/api.ts';
+import { writeMarket } from '../../plan-files/cms/market.fixture.ts';
+import { toRow, writeLandscape } from '../../plan-files/landscape/landscape.fixture.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
-import { makeFolder } from '../support/at-end.ts';
-import { readEnd } from '../support/command.ts';
-import { api, call, token, until } from '../support/planbase.ts';
-import { unique } from '../support/plans.ts';
 
 const marketPath = '/v1/markets/TX/2027';
 
