@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 
 const levels = ['warn', 'error', 'fatal'] as const;
@@ -37,8 +37,10 @@ test('docs/reference/metrics.md explains every warning and error', () => {
   );
   const texts = files.map((file) => readFileSync(file, 'utf8')).filter((text) => /logger[[.]/.test(text));
   const logged = new Set(texts.flatMap(findMessages));
-  const section =
-    readFileSync('docs/reference/metrics.md', 'utf8').split('## Warnings and errors\n')[1] ?? '';
+  const section = ['docs/reference/metrics.md', 'quotes/docs/reference/metrics.md']
+    .filter((page) => existsSync(page))
+    .map((page) => readFileSync(page, 'utf8').split('## Warnings and errors\n')[1])
+    .join('');
   const explained = [...section.matchAll(/^\| (`[^|]+`) \| (\w+) \|/gm)].flatMap(([, texts = '', level]) =>
     Array.from(texts.matchAll(/`([^`]+)`/g), ([, text]) => `${text}: ${level}`),
   );

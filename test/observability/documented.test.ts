@@ -1,22 +1,24 @@
 import { expect, test } from 'bun:test';
 import { dashboard } from '../../compose/observability/dashboard.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { scrape } from '../support/metrics.ts';
 import { instance } from '../support/planbase.ts';
 
-const page = await Bun.file('docs/reference/metrics.md').text();
-const sections = page.split(/^## /m).filter((section) => section.startsWith('Metrics of '));
+const paths = ['docs/reference/metrics.md', ...(hasQuotes ? ['quotes/docs/reference/metrics.md'] : [])];
+const pages = await Promise.all(paths.map((path) => Bun.file(path).text()));
+const sections = pages
+  .flatMap((page) => page.split(/^## /m))
+  .filter((section) => section.startsWith('Metrics of '));
 
-/** Title → the metrics in this section, with their types. */
-const documented = new Map(
-  sections.map((section) => {
-    const rows = [...section.matchAll(/^\| (`[^|]*`) \| (\w+) \|/gm)];
-    const metrics = rows.flatMap(([, names = '', type = '']) =>
-      [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => [name, type] as const),
-    );
-    return [section.split('\n', 1)[0], metrics] as const;
-  }),
-);
-const names = [...documented.values()].flatMap((metrics) => metrics.map(([name]) => name));
+/** Each metric with its type, and the title of its section. */
+const documented = sections.flatMap((section) => {
+  const [title] = section.split('\n', 1);
+  const rows = [...section.matchAll(/^\| (`[^|]*`) \| (\w+) \|/gm)];
+  return rows.flatMap(([, names = '', type = '']) =>
+    [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => ({ title, name, type })),
+  );
+});
+const names = documented.map(({ name }) => name);
 
 test.each(['alerts.yml', 'dashboard.json'])(
   'all metrics in compose/observability/%s are documented',
@@ -41,9 +43,11 @@ test.each([
   ['search-consumer', ['consumers', 'search consumers', pauses], ports.searchConsumer1Health],
   ['history-consumer', ['consumers', pauses], ports.historyConsumerHealth],
 ] as const)('docs/reference/metrics.md lists the metrics of %s', async (_role, subjects, port) => {
-  const expected = ['all processes', ...subjects].flatMap((of) => documented.get(`Metrics of ${of}`) ?? []);
+  const expected = ['all processes', ...subjects].flatMap((of) =>
+    documented.filter(({ title }) => title === `Metrics of ${of}`),
+  );
   const { types } = await scrape(`http://127.0.0.1:${port}`);
-  expect([...types].sort()).toEqual(expected.map(([name, type]) => [name, type]).sort());
+  expect([...types].sort()).toEqual(expected.map(({ name, type }) => [name, type]).sort());
 });
 
 test('no metric is documented twice', () => {
