@@ -28,7 +28,7 @@ export const test = defineCommand(
     ],
     options: {
       ci: {
-        text: `Also run the *.ci.test.ts files and the long tests of ${longSuitesInCi.join(', ')}, but not the repetitive browser tests, as CI does. The chart suite needs micromamba.`,
+        text: `Also run the *.ci.test.ts files and the long tests of ${longSuitesInCi.join(', ')}, but not the repetitive ones, as CI does. The chart suite needs micromamba.`,
       },
       all: {
         text: 'The release check: every suite and file, every case instead of a sample, and --newer-engines if micromamba is installed.',

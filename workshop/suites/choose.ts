@@ -56,7 +56,7 @@ export function chooseSuites(operands: readonly string[], scope: Scope, root: st
         );
     if (scope === 'default') return choose(false);
     const long = choose(true).filter(({ suite }) => scope === 'all' || longSuitesInCi.includes(suite.name));
-    return [...choose(false), ...long];
+    return [...choose(false), ...long.map(takeLongLock)];
   }
   const wanted = operands.map((operand) => operand.replace(/^\.\//, '').replace(/:\d+$/, ''));
   const chosen = suites
@@ -75,7 +75,14 @@ export function chooseSuites(operands: readonly string[], scope: Scope, root: st
     const names = suiteNames.join(', ');
     throw new ExplainedError(`${unknown.join(', ')} is neither a suite nor a test file. Suites: ${names}.`);
   }
-  return chosen;
+  return chosen.map(takeLongLock);
+}
+
+function takeLongLock(chosen: Chosen): Chosen {
+  const { suite } = chosen;
+  return suite.longLock && hasLong(chosen)
+    ? { ...chosen, suite: { ...suite, lock: suite.longLock } }
+    : chosen;
 }
 
 /** Removes the suite of `--without`. Throws an ExplainedError for an unknown name. */
