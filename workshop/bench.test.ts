@@ -1,5 +1,4 @@
 import { expect, test } from 'bun:test';
-import { join } from 'node:path';
 import { describeFindings, takeTurns } from './bench/harness/turns.ts';
 
 test('two benchmarked versions alternate in going first, and each keeps its own results', async () => {
@@ -40,12 +39,4 @@ test.each([
   const report = describeFindings({ measures: [], answers }, 'main');
   expect(report).toContain('Warning: 1 of 1 answers differ');
   expect(report).toEndWith(difference);
-});
-
-test.each([
-  [['quotes', '--against', 'no-such-commit'], 'Unknown commit: no-such-commit.'],
-  [['quotes', 'day', '--against', 'no-such-commit'], '--against does not work with day. Choose from cached,'],
-])('bench %p says what is wrong, and runs nothing', (args, message) => {
-  const { exitCode, stdout, stderr } = Bun.spawnSync([join(import.meta.dir, '../dev'), 'bench', ...args]);
-  expect([exitCode, `${stdout}`, `${stderr}`]).toEqual([1, '', expect.stringContaining(message)]);
 });

@@ -75,6 +75,12 @@ export function chooseSuites(operands: readonly string[], scope: Scope, root: st
     const names = suiteNames.join(', ');
     throw new ExplainedError(`${unknown.join(', ')} is neither a suite nor a test file. Suites: ${names}.`);
   }
+  // Without a file, Bun would run every test of the project.
+  const empty = chosen.find(({ suite, files }) => 'tests' in suite.runs && files.length === 0);
+  if (empty !== undefined)
+    throw new ExplainedError(
+      `The suite ${empty.suite.name} has only tests of quotes, and the folder quotes/ is missing.`,
+    );
   return chosen.map(takeLongLock);
 }
 
