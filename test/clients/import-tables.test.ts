@@ -75,41 +75,6 @@ test.each([
   expect([code, bodies().find((plan) => plan.objectId === objectId).planType]).toEqual([1, 'EPO']);
 });
 
-test('files of CMS with prices alone give stored plans their premiums', async () => {
-  await run(`plan,planYear,planType,state,validFrom,deductible,benefit,covered,attribute hiosPlanId,attribute serviceAreaId
-P,2026,PPO,WY,2026-01-01,0,X-ray,yes,11111WY0010001-01,S1`);
-  const [areas, places] = [join(folder, 'areas.csv'), join(folder, 'places.csv')];
-  await Bun.write(
-    areas,
-    'BusinessYear,StateCode,IssuerId,ServiceAreaId,CoverEntireState\n2026,WY,11111,S1,Yes',
-  );
-  await Bun.write(places, 'State Code,FIPS County Code,Rating Area\nWY,56001,1');
-  await run(
-    'BusinessYear,PlanId,RatingAreaId,Age,IndividualRate\n2026,11111WY0010001,1,21,300',
-    areas,
-    places,
-    '--replace',
-  );
-  expect(bodies()).toMatchObject([
-    { benefits: [{ name: 'X-ray' }], premiums: [{ counties: ['56001'], prices: { '21': 300 } }] },
-  ]);
-});
-
-test('files of CMS replace all values of a stored plan, also those that they no longer have', async () => {
-  const benefits = join(folder, 'benefits.csv');
-  const importYear = async (end: string, ...rows: string[]) => {
-    await Bun.write(benefits, ['PlanId,BenefitName,IsCovered,CopayInnTier1', ...rows].join('\n'));
-    const header =
-      'BusinessYear,PlanId,PlanType,PlanEffectiveDate,TEHBDedInnTier1Individual,PlanExpirationDate';
-    return await run(`${header}\n2026,P,PPO,1/1/2026,$0,${end}`, benefits, '--replace');
-  };
-  await importYear('12/31/2026', 'P,Scan,Covered,$5', 'P,Visit,Covered,$6');
-  expect((await importYear('', 'P,Scan,Covered,$7')).output).toContain(
-    'keeps what is not in the file: Visit',
-  );
-  expect([bodies()[0].validTo, copays()]).toEqual([undefined, ['Scan 7', 'Visit 6']]);
-});
-
 /** Two services of a plan, whose codes begin alike. Each row has the revision if it is known. */
 const prices = (visit: string, scan: string, revision?: number): string => {
   const end = revision === undefined ? '' : `,r${revision}`;
@@ -368,6 +333,33 @@ test('the note about prices names the option that settles it', async () => {
   expect((await run(sheet, ...accept.slice(0, -2), ...columns)).output).not.toContain('HEADER=');
   expect(bodies()).toMatchObject([
     { planCostShares: { copay: 15 }, benefits: [{ deductibleApplies: 'no' }] },
+  ]);
+});
+
+test('--whole-market declares the plans of a table, unless one cannot be read', async () => {
+  const silver = `plan,planYear,planType,state,metalLevel,validFrom,deductible,benefit,covered
+P,2027,PPO,TX,Silver,2027-01-01,0,X-ray,yes
+Q,2027,PPO,TX,Silver,2027-01-01,#N/A,X-ray,yes`;
+  const readDeclared = async () =>
+    (await (await importer.send('me', 'GET', '/v1/markets/TX/2027')).json()).benchmarkPlans;
+  expect((await run(silver, '--whole-market')).output).toContain('No market is declared');
+  expect(await readDeclared()).toBeUndefined();
+  await run(silver.replace('#N/A', '0'), '--whole-market');
+  expect(await readDeclared()).toEqual([
+    { kind: 'silver', objectIds: [expect.stringContaining(':P:'), expect.stringContaining(':Q:')] },
+  ]);
+});
+
+test('a patched copay loses the text that it was filed with', async () => {
+  await run(table);
+  const [{ objectId, benefits }] = bodies();
+  const [{ text, ...rest }] = benefits;
+  expect(text).toBeString();
+  const patch = { benefits: [{ objectId: rest.objectId, copay: 45 }] };
+  await importer.send('me', 'PATCH', `/v1/plans/${objectId}`, patch, { 'if-match': '*' });
+  const patched = await (await importer.send('me', 'GET', `/v1/plans/${objectId}`)).text();
+  expect(JSON.parse(patched.replaceAll(importer.org, 'example.com')).benefits).toEqual([
+    { ...rest, copay: 45 },
   ]);
 });
 

@@ -1,6 +1,5 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { makeVariants } from '../../files/checks/variants.fixture.ts';
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import { cutAfter } from '../support/proxy.ts';
 import { addStars, isCommit, makeRows, openSource, setPrice, toSheet } from './synced-source.ts';
 
@@ -153,9 +152,7 @@ test("a plan's own copay stays although a sync makes it the highest", async () =
 
 test('CMS files are refused', async () => {
   const source = openSource();
-  const files = await Promise.all(
-    Object.values(writeMarket([{ number: 1 }])).map((text) => source.write(text)),
-  );
+  const files = [await source.write('PlanId,BenefitName,IsCovered\n11111TX0010001-01,X-ray,Covered\n')];
   expect(await source.sync(files)).toMatchObject({
     code: 1,
     errors: expect.stringContaining('no CMS files'),

@@ -1,25 +1,21 @@
 import { afterEach, expect, test } from 'bun:test';
 import { join } from 'node:path';
 import { SearchProgress } from '../../cli/import/search-progress.ts';
-import { makeMarketFiles } from '../../quotes/test/fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
-import { api, call, control, token, until, untilSearchable } from '../support/planbase.ts';
+import { api, call, token, until, untilSearchable } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
+import { startConsumers, stopConsumers } from './consumers.ts';
 
-const consumers = ['search-consumer-1', 'search-consumer-2'];
-const stopConsumers = () => Promise.all(consumers.map((part) => control.stop(part)));
-const startConsumers = () => Promise.all(consumers.map((part) => control.start(part)));
 afterEach(startConsumers);
 
-test('without a search consumer, an import ends when quotes are right; with --wait, when search is', async () => {
+test('without a search consumer, an import ends when plans are stored; with --wait, when search is', async () => {
   const folder = makeFolder();
   const bearer = await token({ org: `${unique()}.example` });
   const headers = { authorization: `Bearer ${bearer}` };
-  const files = Object.entries(makeMarketFiles([500, 520, 540]));
-  for (const [name, text] of files) await Bun.write(join(folder, name), text);
-  const paths = files.map(([name]) => join(folder, name));
-  const line = [process.execPath, 'cli/main.ts', 'import', ...paths, '--url', api, '--token', bearer];
+  const path = join(folder, 'plans.csv');
+  await Bun.write(path, 'plan,planYear,planType,deductible\nA,2027,PPO,0\nB,2027,PPO,0\nC,2027,PPO,0\n');
+  const line = [process.execPath, 'cli/main.ts', 'import', path, '--url', api, '--token', bearer];
   await stopConsumers();
 
   let shown = '';
@@ -30,10 +26,7 @@ test('without a search consumer, an import ends when quotes are right; with --wa
   });
   expect(await Bun.spawn(line, { terminal }).exited).toBe(0);
   await until('the last line', 5_000, async () => shown.includes('--wait'));
-  expect(shown).toMatch(/Quotes now include.*still catching up: about 0 of 3 plans/s);
-  const body = { planYear: 2027, county: '48201', income: 30_000, people: [{ age: 40 }] };
-  const quote = await (await call('POST', '/v1/quotes', { headers, body })).json();
-  expect(quote).toMatchObject({ total: 3, subsidy: { benchmark: 520 } });
+  expect(shown).toMatch(/still catching up: about 0 of 3 plans/);
 
   const script = await readEnd(Bun.spawn(line, { stderr: 'pipe' }));
   expect([script.code, script.errors]).toEqual([0, expect.not.stringContaining('Search')]);

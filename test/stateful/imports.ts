@@ -3,19 +3,11 @@ import { join } from 'node:path';
 import { importPlans } from '../../cli/commands/import.ts';
 import { countWrites, isSame } from './model.ts';
 import type { Org } from './org.ts';
-import {
-  editedDeductibles,
-  isFiled,
-  isOnExchange,
-  makeMarket,
-  makeOwnPlan,
-  ownNames,
-  readPremium,
-} from './plans.ts';
+import { makeOwnPlan, ownNames } from './plans.ts';
 import { check } from './properties.ts';
 
 /** @param make returns the `files` and `options` of a new import, and whatever its checks need */
-async function runImport(org: Org, kind: string, make, interruptsOneIn: number) {
+export async function runImport(org: Org, kind: string, make, interruptsOneIn: number) {
   const resumed = org.interrupted.get(kind);
   org.interrupted.delete(kind);
   const job = resumed ?? make();
@@ -59,32 +51,4 @@ export async function importJson(org: Org) {
   if (code !== 0) return;
   for (const plan of plans)
     check(org, 'stored', isSame(org.state.get(plan.objectId)?.plan, plan), plan.objectId);
-}
-
-export async function importMarket(org: Org) {
-  const make = () => ({
-    ...makeMarket(org.name, org.random),
-    options: [
-      org.random.oneIn(4) ? '--extract' : '--remove-missing',
-      ...(org.random.oneIn(4) ? ['--overwrite'] : []),
-    ],
-  });
-  const before = org.state;
-  const wasDeclared = (await org.readDeclaration()).benchmarkPlans !== undefined;
-  const { filed, options, code, isFinished, set, writes } = await runImport(org, 'market', make, 5);
-  if (writes.length > 0) set.wasUndeclared ??= !wasDeclared;
-  if (!options.includes('--extract') && (isFinished || writes.some(({ id }) => isOnExchange(id))))
-    org.required = new Set(filed.map(({ id }) => id).filter(isOnExchange));
-
-  const readDeductible = (state, id) => state.get(id)?.plan.planCostShares.deductible;
-  const isProtected = (id) =>
-    !options.includes('--overwrite') && editedDeductibles.includes(readDeductible(before, id));
-  for (const id of before.keys().filter(isFiled).filter(isProtected))
-    check(org, 'edits', readDeductible(org.state, id) === readDeductible(before, id), id);
-  for (const { id, premium, deductible } of isFinished ? filed : []) {
-    const hasRates = readPremium(org.state.get(id)?.plan) === premium;
-    if (code === 0)
-      check(org, 'stored', hasRates && (isProtected(id) || readDeductible(org.state, id) === deductible), id);
-    if (org.store.damagedUpTo < 0 || options.includes('--overwrite')) check(org, 'willing', hasRates, id);
-  }
 }

@@ -9,9 +9,21 @@ import { Random } from './random.ts';
 import type { DamagedStore } from './store.ts';
 
 /** One seed: an organization with an importer and a staff member, and all that is true of its plans. */
+/** What the organizations of a run do. */
+export interface Scenario {
+  /** One that is listed twice is twice as likely. */
+  readonly actions: readonly ((org: Org) => Promise<void>)[];
+  /** Gives an organization its first plans. */
+  importFirst(org: Org): Promise<void>;
+  afterAction?(org: Org): Promise<void>;
+  /** Resumes an interrupted import of another kind than JSON. */
+  finishImport?(org: Org): Promise<void>;
+}
+
 export class Org implements AsyncDisposable {
   readonly store: DamagedStore;
   readonly seed: number;
+  readonly scenario: Scenario;
   readonly name: string;
   readonly random: Random;
   readonly gate: Gate;
@@ -32,15 +44,16 @@ export class Org implements AsyncDisposable {
   /** The writes that Redis has just lost, each with the versions that its plan has had since. */
   lostWrites = [];
 
-  static async open(store: DamagedStore, seed: number) {
-    const org = new Org(store, seed);
+  static async open(store: DamagedStore, seed: number, scenario: Scenario) {
+    const org = new Org(store, seed, scenario);
     for (const subject of Object.keys(org.tokens))
       org.tokens[subject] = await token({ org: org.name, subject });
     return org;
   }
 
-  constructor(store: DamagedStore, seed: number) {
+  constructor(store: DamagedStore, seed: number, scenario: Scenario) {
     this.store = store;
+    this.scenario = scenario;
     this.seed = seed;
     this.name = `seed${seed}.example`;
     this.random = new Random(seed);

@@ -1,5 +1,4 @@
 /** Few plans and values, so that equal bodies recur. */
-import { writeMarket } from '../../quotes/plan-files/cms/market.fixture.ts';
 import type { Random } from './random.ts';
 
 /** CMS files never have these, so a plan shows whether it has an edit. */
@@ -32,30 +31,6 @@ export function editPlan(plan, random: Random) {
     return { ...plan, planType: plan.planType === 'HMO' ? 'PPO' : 'HMO' };
   const deductible = random.pick(editedDeductibles.filter((each) => each !== plan.planCostShares.deductible));
   return { ...plan, planCostShares: { ...plan.planCostShares, deductible } };
-}
-
-/** Returns CMS files with two to four silver plans, and what they say about each variant. */
-export function makeMarket(org: string, random: Random) {
-  const plans = random
-    .shuffle([1, 2, 3, 4])
-    .slice(random.pick([0, 0, 1, 2]))
-    .sort()
-    .map((number) => ({
-      number,
-      variants: number === 1 ? ['00', '01'] : ['01'],
-      ratedAreas: [10],
-      rate: 400 + 50 * number + random.below(2),
-      deductible: random.pick([900, 900, 950]),
-    }));
-  const filed = plans.flatMap(({ number, variants, rate, deductible }) =>
-    // The files add the rating area, and $20 for the age of 40.
-    variants.map((variant) => ({
-      id: `${org}:11111TX001000${number}-${variant}:2027`,
-      premium: rate + 30,
-      deductible,
-    })),
-  );
-  return { files: writeMarket(plans, { areas: { 48201: 10 } }), filed };
 }
 
 /** At the age of 40. */

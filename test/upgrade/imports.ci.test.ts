@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { importAll } from '../support/imports.ts';
 import { token } from '../support/planbase.ts';
 import { latest, request } from './checks.ts';
@@ -63,7 +64,8 @@ function listDistinctImports(commit: string) {
   const later = listSince(commit)
     .slice(1)
     .flatMap((release) => listImports(release.commit).map(toContent));
-  return listImports(commit).filter((each) => !later.includes(toContent(each)));
+  const readable = listImports(commit).filter(({ kind }) => hasQuotes || kind !== 'cms');
+  return readable.filter((each) => !later.includes(toContent(each)));
 }
 
 for (const { name, file } of releases.filter(isSampled)) {

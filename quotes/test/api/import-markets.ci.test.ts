@@ -310,21 +310,6 @@ test('--whole-market declares the plans of a JSON file, unless a line cannot be 
   expect(await org.benchmark()).toBe(520);
 });
 
-test('--whole-market declares the plans of a table, unless one cannot be read', async () => {
-  const org = await openOrg();
-  const table = `plan,planYear,planType,state,metalLevel,validFrom,deductible,benefit,covered
-P,2027,PPO,TX,Silver,2027-01-01,0,X-ray,yes
-Q,2027,PPO,TX,Silver,2027-01-01,#N/A,X-ray,yes`;
-  expect((await org.import({ 'plans.csv': table }, ['--whole-market'])).errors).toContain(
-    'No market is declared',
-  );
-  expect(await org.benchmark()).toBe('undeclared-market');
-  await org.import({ 'plans.csv': table.replace('#N/A', '0') }, ['--whole-market']);
-  expect((await (await org.get(marketPath)).json()).benchmarkPlans).toEqual([
-    { kind: 'silver', objectIds: [expect.stringContaining(':P:'), expect.stringContaining(':Q:')] },
-  ]);
-});
-
 test('ZIP codes and the crosswalk go to the markets of the stored plans', async () => {
   const org = await openOrg();
   const census = 'GEOID_ZCTA5_20|GEOID_COUNTY_20|AREALAND_PART\n77339|48339|1\n77339|48201|9\n82001|56021|5';
@@ -440,17 +425,4 @@ test('editing a checked value ends the agreement with the landscape file, also i
 
   await write('POST', `${path}/revisions/${edit.headers.get('change-token')}/undo`);
   expect(await org.source()).toEqual(agrees);
-});
-
-test('a patched copay loses the text that it was filed with', async () => {
-  const org = await openOrg();
-  await org.import(checked);
-  const [plan] = (await (await org.get('/v1/exports')).text()).split('\n', 1).map((line) => JSON.parse(line));
-  const at = plan.benefits.findIndex(({ copay, text }) => copay !== undefined && text !== undefined);
-  const { text, ...rest } = plan.benefits[at];
-  const response = await call('PATCH', `/v1/plans/${plan.objectId}`, {
-    headers: { ...org.headers, 'if-match': '*' },
-    body: { benefits: [{ objectId: rest.objectId, copay: 45 }] },
-  });
-  expect((await response.json()).benefits).toEqual(plan.benefits.with(at, { ...rest, copay: 45 }));
 });

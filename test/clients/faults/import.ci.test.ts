@@ -1,10 +1,10 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { planCount, writeMarket } from '../../../quotes/test/clients/cms-market.ts';
 import { planNumber, unique } from '../../support/plans.ts';
 import { until } from '../../support/until.ts';
 import { readPath, respond } from './gateway.ts';
+import { planCount, writeMarket } from './market.ts';
 import { makePlans, openSite, toLines } from './site.ts';
 import { expectSameTarget, seeds } from './trial.ts';
 

@@ -3,10 +3,9 @@ import { expect, setDefaultTimeout, test } from 'bun:test';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Follower } from '../../../docs/follower.ts';
-import { manifestPath } from '../../../quotes/published/format.ts';
-import { writeMarket } from '../../../quotes/test/clients/cms-market.ts';
 import { readEnd } from '../../support/command.ts';
 import { planNumber } from '../../support/plans.ts';
+import { writeMarket } from './market.ts';
 import { openSite, parseLines, summarize } from './site.ts';
 import { type Client, expectSameTarget, seeds, shortenExport } from './trial.ts';
 
@@ -72,19 +71,6 @@ test.each(Object.entries(clients))(
     expect(await client.readTarget()).toEqual(summarize(plans));
   },
 );
-
-test('publish writes the same data files, which are named by their contents', async () => {
-  const cwd = join(folder, 'site');
-  const contents = await expectSameTarget(site, {
-    reset: () => remove('site'),
-    run: () => site.planbase('publish', cwd),
-    async readTarget() {
-      const manifest = await Bun.file(join(cwd, manifestPath)).json();
-      return manifest.contents;
-    },
-  });
-  expect(contents).toBeString();
-});
 
 test('export includes the new state of plans that change before they are read', async () => {
   const changed = [plans[0], plans.at(-1)].map((plan) => ({ ...plan, planName: 'Changed' }));
