@@ -1,7 +1,7 @@
 /** Lets `up` wait for a Planbase that has just started on a slow machine, where 503 means "not yet." */
 import { toDelayMs } from '../../packages/planbase-client/retries.ts';
-import { delay } from '../../src/lib/delay.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
+import { repeat, TryAgain } from '../../src/lib/repeat.ts';
 import type { Print } from '../../src/lib/terminal/print.ts';
 
 export interface Patience {
@@ -25,14 +25,13 @@ export async function sendPatiently(
   const { waitMs, print, signal } = patience;
   const endsMs = performance.now() + waitMs;
   let said: string | undefined;
-  for (let retry = 0; ; retry++) {
+  return await repeat(async (attempts) => {
     const response = await send();
-    const delayMs = toDelayMs(retry, response);
+    const delayMs = toDelayMs(attempts - 1, response);
     if (response.status !== 503 || performance.now() + delayMs >= endsMs) return response;
     const reason = await readReason(response);
     if (reason !== said) print(`Still waiting, because the API responded 503: ${reason}`);
     said = reason;
-    await delay(delayMs, signal);
-    signal.throwIfAborted();
-  }
+    return new TryAgain(delayMs);
+  }, signal);
 }

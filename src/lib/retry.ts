@@ -1,5 +1,5 @@
-import { delay } from './delay.ts';
 import { toReason } from './error-reason.ts';
+import { repeat, TryAgain } from './repeat.ts';
 
 const minBackoffMs = 100;
 const maxBackoffMs = 5_000;
@@ -27,19 +27,22 @@ export interface Stall {
  * one is abandoned, and a failure throws `ShutdownError`.
  */
 export async function retry<T>(stall: Stall, signal: AbortSignal, step: () => Promise<T>): Promise<T> {
-  for (let failures = 0; ;) {
+  let lastError: unknown;
+  const attempt = async (attempts: number) => {
     try {
-      const result = await (failures === 0 ? step() : rejectOnAbort(signal, step()));
+      const result = await (attempts === 1 ? step() : rejectOnAbort(signal, step()));
       stall.end();
       return result;
     } catch (error) {
-      failures++;
-      const reason = toReason(error);
-      if (signal.aborted) throw new ShutdownError(reason, { cause: error });
-      stall.begin(reason);
-      await delay(backoffMs(failures), signal);
-      if (signal.aborted) throw new ShutdownError(reason, { cause: error });
+      lastError = error;
+      if (!signal.aborted) stall.begin(toReason(error));
+      return new TryAgain(backoffMs(attempts));
     }
+  };
+  try {
+    return await repeat<T>(attempt, signal);
+  } catch (error) {
+    throw signal.aborted ? new ShutdownError(toReason(lastError), { cause: lastError }) : error;
   }
 }
 

@@ -4,6 +4,7 @@ import { openSearch } from '../es/client.ts';
 import { describeEarlier, isEarlierFormat } from '../format.ts';
 import { Failure } from '../lib/failure.ts';
 import { createLogger } from '../lib/log.ts';
+import { repeat, TryAgain } from '../lib/repeat.ts';
 import { Names } from '../names.ts';
 import { BarrierError, hasSentinels, NotReplicatedError, untilReplicated } from '../store/barrier.ts';
 import { closeStore, openStore, type RedisAddress, type Store, untilReady } from '../store/connection.ts';
@@ -65,7 +66,7 @@ export async function withStore<T>(
 /** Waits until Redis can confirm writes. */
 async function untilFollowed({ redis }: Store, guard: Guard): Promise<void> {
   const endsMs = performance.now() + firstCopyMs;
-  for (;;) {
+  await repeat(async () => {
     try {
       await untilReady(redis, connectMs);
       return await untilReplicated(redis);
@@ -74,9 +75,9 @@ async function untilFollowed({ redis }: Store, guard: Guard): Promise<void> {
         throw guard.pause
           ? new Failure('unavailable', `${guard.pause.text} See ${pausePage}.`)
           : asFailure(error);
-      await Bun.sleep(retryMs);
+      return new TryAgain(retryMs);
     }
-  }
+  });
 }
 
 /** Whether to try again. A barrier that gives up also closes its connection, which the next attempt may still find. */

@@ -1,4 +1,5 @@
 import { Failure } from '../lib/failure.ts';
+import { repeat, TryAgain } from '../lib/repeat.ts';
 import { type Store, untilReady } from './connection.ts';
 import { asFailure } from './errors.ts';
 
@@ -11,14 +12,14 @@ export async function readWithRetries<Answer>(
   read: () => Promise<Answer>,
 ): Promise<Answer> {
   const endsMs = performance.now() + timeoutMs;
-  for (;;) {
+  return await repeat(async () => {
     try {
       await untilReady(store.redis, Math.max(endsMs - performance.now(), 1));
       return await read();
     } catch (error) {
       const failure = asFailure(error);
       if (!(failure instanceof Failure) || performance.now() >= endsMs) throw failure;
-      await Bun.sleep(retryDelayMs);
+      return new TryAgain(retryDelayMs);
     }
-  }
+  });
 }

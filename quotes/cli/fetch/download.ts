@@ -5,9 +5,9 @@
 import { mkdir, open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { replaceFile } from '../../../cli/replace-file.ts';
-import { delay } from '../../../src/lib/delay.ts';
 import { toReason } from '../../../src/lib/error-reason.ts';
 import { hidePasswords } from '../../../src/lib/hide-passwords.ts';
+import { repeat, TryAgain } from '../../../src/lib/repeat.ts';
 import { backoffMs } from '../../../src/lib/retry.ts';
 import { acceptedCodings, isEncoded, readBody } from './content-coding.ts';
 
@@ -100,7 +100,8 @@ export async function readKept({ url, path }: Pick<Download, 'url' | 'path'>): P
 async function receiveWithRetries(job: Download, kept: Version | undefined): Promise<Version | undefined> {
   // A download that starts over makes progress only where it passes the earlier attempts.
   let furthest = 0;
-  for (let failures = 1; ; failures++) {
+  let failures = 0;
+  return await repeat(async () => {
     let hasProgress = false;
     const stop = new AbortController();
     const silence = setTimeout(
@@ -118,7 +119,7 @@ async function receiveWithRetries(job: Download, kept: Version | undefined): Pro
       return await receive({ ...job, onProgress, signal: AbortSignal.any([job.signal, stop.signal]) }, kept);
     } catch (error) {
       job.signal.throwIfAborted();
-      if (hasProgress) failures = 0;
+      failures = hasProgress ? 0 : failures + 1;
       if (error instanceof Refusal || failures === maxFailures) throw error;
       if (error instanceof Busy) waitMs = error.waitMs;
     } finally {
@@ -127,8 +128,8 @@ async function receiveWithRetries(job: Download, kept: Version | undefined): Pro
       stop.abort();
     }
     if (waitMs > 0) job.onWait(waitMs);
-    await delay(Math.max(waitMs, backoffMs(failures)), job.signal);
-  }
+    return new TryAgain(Math.max(waitMs, backoffMs(failures)));
+  }, job.signal);
 }
 
 /** Completes the partial file with one request. Returns undefined if the kept copy is current. */

@@ -2,6 +2,7 @@ import { constants, Database, SQLiteError } from 'bun:sqlite';
 import { mkdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ExplainedError } from '../explained-error.ts';
+import { repeat, TryAgain } from '../repeat.ts';
 import { program } from './program.ts';
 
 /**
@@ -34,13 +35,12 @@ async function acquire(file: string, signal: AbortSignal | undefined): Promise<D
     console.error(`Waiting for another ${program} command, which holds the lock ${file} …`);
   }, silentMs);
   try {
-    for (;;) {
-      signal?.throwIfAborted();
-      const lock = tryAcquire(file);
-      if (lock !== undefined) return lock;
-      // Two processes that try at the same moment can both fail. The random delay keeps them from colliding again.
-      await Bun.sleep(retryMs * (0.5 + Math.random()));
-    }
+    signal?.throwIfAborted();
+    // Two processes that try at the same moment can both fail. The random delay keeps them from colliding again.
+    return await repeat(
+      async () => tryAcquire(file) ?? new TryAgain(retryMs * (0.5 + Math.random())),
+      signal,
+    );
   } finally {
     clearTimeout(notice);
   }
