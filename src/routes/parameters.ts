@@ -40,7 +40,7 @@ export function readParameters(
   };
   const faults: Fault[] = [];
   const mark = url.indexOf('?');
-  const queryTexts = mark === -1 ? noTexts : splitQuery(url.slice(mark + 1), faults);
+  const queryTexts = mark === -1 ? noTexts : splitQuery(url.slice(mark), faults);
   const unknown = unknownNames(declared, queryTexts);
   for (const name of unknown) faults.push(unknownFault(declared, name));
   for (const parameter of declared) {
@@ -188,17 +188,22 @@ function coerce(scalar: Parameter['scalar'], text: string): string | number | bo
   }
 }
 
-/** Returns the values of an `application/x-www-form-urlencoded` query by name, strictly decoded. */
+/**
+ * Returns the values of a query by name, strictly decoded. `URLSearchParams` turns bytes that are not UTF-8 into U+FFFD,
+ * but keeps a `%` that begins no escape. Such a `%` is turned into U+FFFD first, so that one check refuses both.
+ *
+ * @param query with its leading `?`
+ */
 function splitQuery(query: string, faults: Fault[]): Map<string, string[]> {
   const found = new Map<string, string[]>();
-  for (const pair of query.split('&')) {
-    if (pair === '') continue;
-    const equals = pair.indexOf('=');
-    const name = decode((equals === -1 ? pair : pair.slice(0, equals)).replaceAll('+', '%20'));
-    const value = equals === -1 ? '' : decode(pair.slice(equals + 1).replaceAll('+', '%20'));
-    if (name === undefined || value === undefined) {
+  for (const [name, value] of new URLSearchParams(query.replaceAll(/%(?![\da-f]{2})/gi, '\uFFFD'))) {
+    const hasBadName = name.includes('\uFFFD');
+    if (hasBadName || value.includes('\uFFFD')) {
       if (faults.length < maxQueryFaults)
-        faults.push({ pointer: name ?? '', detail: 'must be percent-encoded UTF-8 (RFC 3986 §2.1)' });
+        faults.push({
+          pointer: hasBadName ? '' : name,
+          detail: 'must be percent-encoded UTF-8 (RFC 3986 §2.1)',
+        });
       continue;
     }
     const values = found.get(name);

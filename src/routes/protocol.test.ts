@@ -206,9 +206,10 @@ describe('parameters', () => {
   );
 
   test('are rejected with broken percent-encoding', async () => {
-    expect(await readErrors(await get('/books?title=%zz'))).toContain(
-      'title must be percent-encoded UTF-8 (RFC 3986 §2.1)',
-    );
+    for (const title of ['%zz', '100%', 'caf%E9'])
+      expect(await readErrors(await get(`/books?title=${title}`))).toContain(
+        'title must be percent-encoded UTF-8 (RFC 3986 §2.1)',
+      );
     expect(await readErrors(await get(`/books?title=a&${'%&'.repeat(5_000)}`))).toHaveLength(20);
   });
 
