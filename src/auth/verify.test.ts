@@ -167,6 +167,24 @@ describe("the issuer's keys", () => {
     expect(fetched).not.toHaveBeenCalled();
   });
 
+  test('are fetched again for a new key, even right after a fetch', async () => {
+    const verify = make();
+    await verify(await signed());
+    await issuer.rotate({ keep: true });
+    expect(await verify(await signed())).toMatchObject({ subject: 's' });
+  });
+
+  test('are not requested again for each token after a fetch has failed', async () => {
+    const verify = make();
+    issuer.setReachable(false);
+    using _clock = spyOn(performance, 'now').mockReturnValue(performance.now());
+    await expect(verify(await signed())).rejects.toMatchObject({ code: 'unavailable' });
+    const header = await signed();
+    using fetched = spyOn(globalThis, 'fetch');
+    await expect(verify(header)).rejects.toMatchObject({ code: 'unavailable' });
+    expect(fetched).not.toHaveBeenCalled();
+  });
+
   test('are required: without them, authentication is unavailable', async () => {
     issuer.setReachable(false);
     await expect(make()(await signed())).rejects.toMatchObject({ code: 'unavailable' });

@@ -65,6 +65,12 @@ const examples: readonly (readonly [string, unknown, PatchOperation[], unknown])
     { '': 2 },
   ],
   ['a copy', { a: { b: 1 } }, [{ op: 'copy', from: '/a', path: '/c' }], { a: { b: 1 }, c: { b: 1 } }],
+  [
+    'a move into a list that its removal has shifted',
+    [1, {}, {}],
+    [{ op: 'move', from: '/0', path: '/1/a' }],
+    [{}, { a: 1 }],
+  ],
   ['a move onto itself', { a: 1 }, [{ op: 'move', from: '/a', path: '/a' }], { a: 1 }],
 ];
 
@@ -95,6 +101,8 @@ const failures: readonly (readonly [string, unknown, PatchOperation[], string])[
   ['a removal of a missing member', {}, [{ op: 'remove', path: '/a' }], 'not-applicable'],
   ['a replacement of a missing member', {}, [{ op: 'replace', path: '/a', value: 1 }], 'not-applicable'],
   ['an addition past the end of a list', [1], [{ op: 'add', path: '/2', value: 1 }], 'not-applicable'],
+  ['a move past the end of a list', [1, 2], [{ op: 'move', from: '/0', path: '/7' }], 'not-applicable'],
+  ["a copy of a list's length", [1], [{ op: 'copy', from: '/length', path: '/0' }], 'not-applicable'],
   ['an index with a leading zero', [1, 2], [{ op: 'remove', path: '/01' }], 'not-applicable'],
   ['a removal of the position after the last item', [1], [{ op: 'remove', path: '/-' }], 'not-applicable'],
   [
