@@ -37,7 +37,8 @@ test('writes amounts as numbers with their format, and leaves unknown ones blank
 });
 
 test('keeps every text as it is, and makes no formula of it', async () => {
-  const names = ['=1+1', '@SUM(A1)', '01234', 'constructor', 'a\rb', '_x000D_', '<b>&'];
+  const escaped = ['a\rb', 'a\v\0\uFFFDb', '_x000D_', '_x005F_x0041_'];
+  const names = ['=1+1', '@SUM(A1)', '01234', 'constructor', '__proto__', '<b>&', ...escaped];
   const sheet = { name: 'Names', columns: [{ title: '=A2' }], rows: names.map((name) => [name]) };
   const file = await writeWorkbook([sheet]);
   expect((await read(file)).Names.flat()).toEqual(['=A2', ...names]);
