@@ -113,7 +113,7 @@ function knownNames(declared: readonly Parameter[]): string {
 /**
  * Returns the parameters of a path; null for one that cannot be decoded. The router's own values are used only if the
  * URL has no `%`, because routers decode inconsistently: Elysia leaves `%2F` but decodes `%252F` to the same, and Bun
- * leaves an invalid escape (seen: 1.4.32 and 1.5.0).
+ * leaves an invalid escape (seen: 1.4.34 and 1.5.0).
  *
  * @param template such as `/v1/plans/{objectId}`
  */
