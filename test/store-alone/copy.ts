@@ -9,7 +9,6 @@ import { choosePorts } from '../../local/ports.ts';
 import { runCommand } from '../../local/run-command.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { copyCheckout } from '../support/checkout.ts';
-import { readEnd } from '../support/command.ts';
 
 const { root, cacheFolder } = openInstance('test', process.env);
 
@@ -50,12 +49,11 @@ export async function expectTestsPass(copy: string, operands: readonly string[] 
     PLANBASE_TEST_EVERYTHING: undefined,
     [testElasticsearchVariable]: undefined,
   };
-  const child = Bun.spawn(['./dev', 'test', ...operands], {
-    cwd: copy,
-    env,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  const { code, output, errors } = await readEnd(child);
-  expect(code, `Without quotes/:\n${output}${errors}`).toBe(0);
-  console.log(output);
+  const child = Bun.spawn(['./dev', 'test', ...operands], { cwd: copy, env, stdin: 'ignore' });
+  let output = '';
+  for await (const text of child.stdout.pipeThrough(new TextDecoderStream())) {
+    process.stdout.write(text);
+    output += text;
+  }
+  expect(await child.exited, `Without quotes/:\n${output}`).toBe(0);
 }

@@ -7,7 +7,9 @@ const shown = withoutInsurance(contract as never) as unknown as typeof contract;
 const findAll = (pattern: RegExp) => [...new Set(JSON.stringify(shown).match(pattern))].sort();
 
 test("the contract without insurance shows exactly the store's operations", () => {
-  expect(findAll(/(?<="operationId":")\w+/g)).toEqual(Object.keys(handlers).sort());
+  // The store keeps markets and drug lists, but only quotes have a use for them.
+  const expected = Object.keys(handlers).filter((name) => !/Market|Drug/.test(name));
+  expect(findAll(/(?<="operationId":")\w+/g)).toEqual(expected.sort());
 });
 
 test('the contract without insurance offers no quote and no list by premium', () => {
