@@ -1,5 +1,5 @@
+import { t } from '../../quotes/web/messages/language.ts';
 import type { Query } from '../address/query.ts';
-import { t } from '../messages/language.ts';
 import { isFramed } from '../session.ts';
 import { OutLink } from '../ui/parts.tsx';
 import { findSection, views } from '../views.ts';

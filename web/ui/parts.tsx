@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { t } from '../../quotes/web/messages/language.ts';
 import type { ChangeLine } from '../../src/plan/rates/describe.ts';
 import type { Changes } from '../address/query.ts';
 import type { Loading } from '../api.ts';
-import { t } from '../messages/language.ts';
-import { toLevelName, toVariantLabel } from '../messages/levels.ts';
 import { toHref } from '../navigation/location.ts';
 import { siteName } from '../site.ts';
+import { toLevelName, toVariantLabel } from './levels.ts';
 import { Slow } from './slow.tsx';
 
 /** A link to another state of the page. */

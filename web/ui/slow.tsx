@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { t } from '../messages/language.ts';
+import { t } from '../../quotes/web/messages/language.ts';
 import { readQuery } from '../navigation/location.ts';
 import { findSection, views } from '../views.ts';
 

@@ -9,7 +9,7 @@ export function chooseGenerator(paths: readonly string[]): readonly string[] | u
   const sources = paths.filter((path) => !path.split('/').includes('generated'));
   if (sources.some((path) => path.endsWith('.yaml') || path.startsWith('generator/')))
     return ['run', 'generate'];
-  return sources.some((path) => path.endsWith('.po')) ? ['web/messages/write-types.ts'] : undefined;
+  return sources.some((path) => path.endsWith('.po')) ? ['quotes/web/messages/write-types.ts'] : undefined;
 }
 
 /** Brings the running roles up to date. Throws an ExplainedError if the API doesn't start. */

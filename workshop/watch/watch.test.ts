@@ -48,7 +48,7 @@ test('sources and the contract are noticed each time that an editor replaces the
 
 test.each([
   [['src/handlers/all.ts'], undefined],
-  [['web/messages/es.po'], ['web/messages/write-types.ts']],
+  [['quotes/web/messages/es.po'], ['quotes/web/messages/write-types.ts']],
   [['generator/main.ts'], ['run', 'generate']],
   [
     ['web/main.tsx', 'openapi.yaml'],

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'bun:test';
-import { spanish } from '../../../web/messages/catalog.fixture.ts';
-import { speak } from '../../../web/messages/language.ts';
 import { findCalendar } from '../../rules/enrollment/calendar.ts';
+import { spanish } from '../messages/catalog.fixture.ts';
+import { speak } from '../messages/language.ts';
 import { describeDeadline } from './deadline.ts';
 
 afterEach(() => speak());

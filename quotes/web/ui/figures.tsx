@@ -1,4 +1,4 @@
-import { Term, type TermName } from '../../../web/ui/glossary.tsx';
+import { Term, type TermName } from './glossary.tsx';
 
 /** One of the main amounts of a plan or a renewal. */
 export interface Figure {

@@ -2,16 +2,16 @@ import type { ComponentChildren } from 'preact';
 import { type Price, toDollars } from '../../../src/plan/care/cost-sharing.ts';
 import { toShownId } from '../../../src/plan/id.ts';
 import type { QuoteItem } from '../../../src/plan/types.ts';
-import { say, t } from '../../../web/messages/language.ts';
-import { describeLevel } from '../../../web/messages/levels.ts';
 import { Amounts } from '../../../web/ui/band.tsx';
-import { Term, toMetalTerm, toPlanTypeTerm } from '../../../web/ui/glossary.tsx';
+import { describeLevel } from '../../../web/ui/levels.ts';
 import { toPremium } from '../../../web/ui/parts.tsx';
 import { lacksSpecialtyDrug, toWholeWorstCase } from '../../rules/drugs/notes.ts';
 import { roundEstimate } from '../../rules/expected/notes.ts';
 import { toYearCosts } from '../../rules/expected/year-costs.ts';
 import { splitName } from '../../rules/plan-name.ts';
+import { say, t } from '../messages/language.ts';
 import { CostBar } from './cost-bar.tsx';
+import { Term, toMetalTerm, toPlanTypeTerm } from './glossary.tsx';
 import { describeTotal } from './period.ts';
 
 /** A row names the price of a doctor visit if the quote's `services` have this one. */
@@ -29,7 +29,7 @@ export function PlanRow(props: {
   readonly isBeforeCredit?: boolean;
   /** Gives the premium to the cent. */
   readonly isExact?: boolean;
-  /** The row's key for `web/navigation/place.ts`. */
+  /** The row's key for `quotes/web/ui/place.ts`. */
   readonly place?: string;
   /** Goes below the price. */
   readonly action?: ComponentChildren;

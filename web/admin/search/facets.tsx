@@ -1,6 +1,6 @@
 import type { Query } from '../../address/query.ts';
-import { toLevelName } from '../../messages/levels.ts';
 import { Choices, change, FilterCheckbox } from '../../ui/filters.tsx';
+import { toLevelName } from '../../ui/levels.ts';
 import { Link } from '../../ui/parts.tsx';
 import { toStateName } from '../../ui/state-name.ts';
 import { Chip } from './chip.tsx';

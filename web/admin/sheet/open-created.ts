@@ -1,5 +1,5 @@
+import { focusContent } from '../../../quotes/web/ui/place.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
-import { focusContent } from '../../navigation/place.ts';
 import { readMe } from '../../session.ts';
 import { findOwner } from '../console/find-owners.ts';
 import { toPlan } from '../console/open-plan.ts';

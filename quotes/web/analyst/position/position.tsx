@@ -5,9 +5,9 @@ import { describeSource } from '../../../../src/plan/rating/source.ts';
 import type { MarketPositions } from '../../../../src/plan/types.ts';
 import { type Query, readPage } from '../../../../web/address/query.ts';
 import { useLoaded } from '../../../../web/api.ts';
-import { DownloadButton } from '../../../../web/ui/download.tsx';
 import { Loaded, useTitle } from '../../../../web/ui/parts.tsx';
 import { toStateName } from '../../../../web/ui/state-name.ts';
+import { DownloadButton } from '../../ui/download.tsx';
 import { PositionChart } from './chart.tsx';
 import {
   allLevels,

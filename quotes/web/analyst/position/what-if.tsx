@@ -2,7 +2,7 @@ import type { MarketPositions } from '../../../../src/plan/types.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { toPremium } from '../../../../web/ui/parts.tsx';
-import { type Column, showBoth, Table } from '../../../../web/ui/table.tsx';
+import { type Column, showBoth, Table } from '../../ui/table.tsx';
 import type { Choice } from './choice.ts';
 import { nameArea, nameOf } from './rows.ts';
 

@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'bun:test';
-import { spanish } from '../../../../web/messages/catalog.fixture.ts';
-import { speak } from '../../../../web/messages/language.ts';
 import { findQuoteCalendar } from '../../../rules/enrollment/quote-calendar.ts';
 import { conclude } from '../../../rules/renewal/conclusion.ts';
 import { askRenewal, plan } from '../../../rules/renewal/renewal.fixture.ts';
+import { spanish } from '../../messages/catalog.fixture.ts';
+import { speak } from '../../messages/language.ts';
 import { listAssumptions, listCautions } from './cautions.ts';
 import { listPlans, openLetter } from './letter.ts';
 import { describeNextStep } from './next-step.ts';

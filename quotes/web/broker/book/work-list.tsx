@@ -4,7 +4,6 @@ import { findToday } from '../../../../src/lib/days.ts';
 import type { Query } from '../../../../web/address/query.ts';
 import { toHref } from '../../../../web/navigation/location.ts';
 import { Band, type Headline } from '../../../../web/ui/band.tsx';
-import { DownloadButton } from '../../../../web/ui/download.tsx';
 import { Icon } from '../../../../web/ui/icon.tsx';
 import { Long } from '../../../../web/ui/long.tsx';
 import { Link, Loaded } from '../../../../web/ui/parts.tsx';
@@ -14,6 +13,7 @@ import { listNotes, listWarnings, toRenewalSheets } from '../../../people-files/
 import { findCalendar } from '../../../rules/enrollment/calendar.ts';
 import { countDays, type Day } from '../../../rules/enrollment/days.ts';
 import { describeDeadline, toDayName } from '../../ui/deadline.ts';
+import { DownloadButton } from '../../ui/download.tsx';
 import { Note } from '../../ui/note.tsx';
 import { OpenDoubts } from '../clients/doubt-question.tsx';
 import { findContact, nameClient } from '../clients/household.ts';

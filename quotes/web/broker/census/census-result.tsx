@@ -3,12 +3,10 @@ import { count } from '../../../../src/lib/count.ts';
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import type { GroupQuoteItem } from '../../../../src/plan/types.ts';
 import { Band } from '../../../../web/ui/band.tsx';
-import { DownloadButton } from '../../../../web/ui/download.tsx';
 import { Field } from '../../../../web/ui/field.tsx';
 import { Icon } from '../../../../web/ui/icon.tsx';
 import { Long } from '../../../../web/ui/long.tsx';
 import { Metal, toPremium } from '../../../../web/ui/parts.tsx';
-import { type Column, showAmount, showBoth, Table } from '../../../../web/ui/table.tsx';
 import { concludeQuote } from '../../../people-files/census/conclusion.ts';
 import {
   describeCensus,
@@ -28,7 +26,9 @@ import {
   toName,
   toReportSheets,
 } from '../../../people-files/census/report.ts';
+import { DownloadButton } from '../../ui/download.tsx';
 import { Note } from '../../ui/note.tsx';
+import { type Column, showAmount, showBoth, Table } from '../../ui/table.tsx';
 import { maxProposed, toLongDay } from './proposal.tsx';
 
 interface Props {

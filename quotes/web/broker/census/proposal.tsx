@@ -5,7 +5,6 @@ import { toShownId } from '../../../../src/plan/id.ts';
 import type { GroupQuoteItem } from '../../../../src/plan/types.ts';
 import { Amounts } from '../../../../web/ui/band.tsx';
 import { toPremium } from '../../../../web/ui/parts.tsx';
-import { showAmount } from '../../../../web/ui/table.tsx';
 import { concludeQuote } from '../../../people-files/census/conclusion.ts';
 import {
   describeCensus,
@@ -28,6 +27,7 @@ import { NameField } from '../../ui/print/name-field.tsx';
 import { NextStep, Paper } from '../../ui/print/paper.tsx';
 import { SbcLinks } from '../../ui/print/sbc-links.tsx';
 import { listTerms } from '../../ui/service-terms.ts';
+import { showAmount } from '../../ui/table.tsx';
 
 /** As many as fit side by side on paper. */
 export const maxProposed = 4;

@@ -1,8 +1,8 @@
 /** Names what an update changes for one client, with the old and the new value. */
 import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
-import { languages } from '../../../../web/messages/languages.ts';
 import type { NewPolicy } from '../../../people-files/book/client.ts';
 import { hasCare, readShopper, type ShopperPerson } from '../../address/shopper.ts';
+import { languages } from '../../messages/languages.ts';
 import { findContact, findFacts, listConflicts, listEdits } from './household.ts';
 import type { SavedClient } from './list.ts';
 import { differs, listResidents, show, topicNames } from './merge.ts';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { toAccountStorageName } from '../../../../web/session.ts';
 import { toStorageName } from '../../../../web/site.ts';
-import { markTabWork } from '../../../../web/tab-work.ts';
+import { markTabWork } from '../../tab-work.ts';
 import { hasWork } from './own-work.ts';
 import { createStore, type Store, type Stored } from './storage.ts';
 

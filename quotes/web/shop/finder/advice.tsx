@@ -3,7 +3,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
-import { say, t, toList, toServiceName } from '../../../../web/messages/language.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import { Link, OutLink } from '../../../../web/ui/parts.tsx';
@@ -15,6 +14,7 @@ import type { Situation } from '../../../rules/quote/situation.ts';
 import { join } from '../../../rules/sentences.ts';
 import { medicareAge } from '../../../rules/subsidy/programs.ts';
 import { isPriced, readShopper } from '../../address/shopper.ts';
+import { say, t, toList, toServiceName } from '../../messages/language.ts';
 import { describeChance, describeDeadline, describeWithoutGap } from '../../ui/deadline.ts';
 import { describeCheaperOffer, describeJobDeadline, describeTimeToJoin } from '../../ui/job-plan.ts';
 import { Note } from '../../ui/note.tsx';

@@ -2,14 +2,14 @@ import { type Price, toDollars } from '../../../../src/plan/care/cost-sharing.ts
 import { toShownId } from '../../../../src/plan/id.ts';
 import type { Quote, QuoteItem } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
-import { say, t, toServiceName } from '../../../../web/messages/language.ts';
 import { toHref } from '../../../../web/navigation/location.ts';
 import { Amounts } from '../../../../web/ui/band.tsx';
-import { CompareBox, CompareLink } from '../../../../web/ui/compared.tsx';
-import { Term, toPriceTerm } from '../../../../web/ui/glossary.tsx';
 import { openSheet } from '../../../../web/ui/sheet.tsx';
 import { toListedCost } from '../../../rules/expected/year-costs.ts';
 import { hasCare, readShopper } from '../../address/shopper.ts';
+import { say, t, toServiceName } from '../../messages/language.ts';
+import { CompareBox, CompareLink } from '../../ui/compared.tsx';
+import { Term, toPriceTerm } from '../../ui/glossary.tsx';
 import { describeTotal } from '../../ui/period.ts';
 import { doctorVisit, PlanRow } from '../../ui/plan-row.tsx';
 import { listTerms } from '../../ui/service-terms.ts';

@@ -1,9 +1,9 @@
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
-import { say, t } from '../../../../web/messages/language.ts';
-import { describeLevel } from '../../../../web/messages/levels.ts';
+import { describeLevel } from '../../../../web/ui/levels.ts';
 import { join } from '../../../rules/sentences.ts';
+import { say, t } from '../../messages/language.ts';
 import { Legend } from '../../ui/cost-bar.tsx';
 import { describePeriod } from '../../ui/period.ts';
 import { concludeIncome } from '../income/conclusion.ts';

@@ -4,12 +4,12 @@ import { toShownId, withoutVariant } from '../../../../src/plan/id.ts';
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
 import { findPlaces, useLoaded } from '../../../../web/api.ts';
-import { countPlans, t } from '../../../../web/messages/language.ts';
-import { describeLevel } from '../../../../web/messages/levels.ts';
+import { describeLevel } from '../../../../web/ui/levels.ts';
 import { Failure } from '../../../../web/ui/parts.tsx';
 import { Slow } from '../../../../web/ui/slow.tsx';
 import { splitName } from '../../../rules/plan-name.ts';
 import { type NamedPlan, searchByName } from '../../../rules/renewal/name-search.ts';
+import { countPlans, t } from '../../messages/language.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { postQuote, toRequest } from './quotes.ts';
 

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { findNamedServices } from '../../../../src/plan/care/service-words.ts';
-import { say, t, toServiceName } from '../../../../web/messages/language.ts';
+import { say, t, toServiceName } from '../../messages/language.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { maxServices } from './quotes.ts';
 

@@ -2,9 +2,9 @@
 
 import { toDollars, toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import type { IncomeRange, PlanByIncome, Quote } from '../../../../src/plan/types.ts';
-import { say, t } from '../../../../web/messages/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import { programNames } from '../../../rules/subsidy/program-names.ts';
+import { say, t } from '../../messages/language.ts';
 import { concludeIncome, warnOfRepayment } from './conclusion.ts';
 import { isReduced, isSilver, nameRange } from './range-words.ts';
 

@@ -1,11 +1,11 @@
 import { findKind } from '../../../../src/plan/kind.ts';
 import { useLoaded } from '../../../../web/api.ts';
-import { say, t } from '../../../../web/messages/language.ts';
-import { ExplainedMetal } from '../../../../web/ui/glossary.tsx';
 import { Changed, Loaded } from '../../../../web/ui/parts.tsx';
 import { isDrugNote } from '../../../rules/drugs/notes.ts';
 import type { RenewalQuote } from '../../../rules/renewal/conclusion.ts';
+import { say, t } from '../../messages/language.ts';
 import { Figures } from '../../ui/figures.tsx';
+import { ExplainedMetal } from '../../ui/glossary.tsx';
 import { readShopperPlan } from '../finder/quotes.ts';
 import { listBenefitChanges, type Quoted } from './benefit-changes.ts';
 import { listRenewalFigures } from './figures.ts';

@@ -3,12 +3,12 @@
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import { toMetal } from '../../../../src/plan/kind.ts';
 import type { Renewal } from '../../../../src/plan/types.ts';
-import { say, t } from '../../../../web/messages/language.ts';
-import { describeLevel } from '../../../../web/messages/levels.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
+import { describeLevel } from '../../../../web/ui/levels.ts';
 import { isClosed } from '../../../rules/enrollment/calendar.ts';
 import { toYear } from '../../../rules/enrollment/days.ts';
 import { join } from '../../../rules/sentences.ts';
+import { say, t } from '../../messages/language.ts';
 import { describePremium, describeSaving, describeStaying, urgeToApply } from '../../ui/advice.ts';
 import { describeChance } from '../../ui/deadline.ts';
 import { describeTotal } from '../../ui/period.ts';

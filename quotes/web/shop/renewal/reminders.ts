@@ -1,9 +1,9 @@
 /** What a renewing shopper should know after looking at the plans. */
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
-import { say, t } from '../../../../web/messages/language.ts';
-import { describeLevel } from '../../../../web/messages/levels.ts';
+import { describeLevel } from '../../../../web/ui/levels.ts';
 import type { Change } from '../../../rules/renewal/conclusion.ts';
 import { losesPlan } from '../../../rules/renewal/switching.ts';
+import { say, t } from '../../messages/language.ts';
 import { describeLoss, describeSaving } from '../../ui/advice.ts';
 import { toDayName } from '../../ui/deadline.ts';
 import { describeTotal } from '../../ui/period.ts';

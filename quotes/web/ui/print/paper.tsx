@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import { findToday, toLongDay } from '../../../../src/lib/days.ts';
-import { say } from '../../../../web/messages/language.ts';
 import { siteName } from '../../../../web/site.ts';
+import { say } from '../../messages/language.ts';
 import type { Agency } from './agency.ts';
 
 interface Props {

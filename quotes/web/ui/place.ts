@@ -1,5 +1,5 @@
 /** Where on the page somebody is. */
-import { type Query, toQuery } from '../address/query.ts';
+import { type Query, toQuery } from '../../../web/address/query.ts';
 
 /** Lets keyboards and screen readers begin at the top of a new view. */
 export function focusContent(): void {

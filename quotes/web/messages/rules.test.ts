@@ -1,13 +1,13 @@
 /** `en.po` must say what the rules say, or translators would translate something else. */
 import { expect, test } from 'bun:test';
-import { noteEstimate } from '../../quotes/rules/expected/notes.ts';
-import { tableServices } from '../../quotes/rules/expected/services.ts';
-import { ask, makeMarket, makePlan } from '../../quotes/rules/market.fixture.ts';
-import { noteFictional } from '../../quotes/rules/quote/fictional.ts';
-import { noteCounty, noteMarket } from '../../quotes/rules/quote/place-notes.ts';
-import { listNotes } from '../../quotes/rules/quote/quote-item.ts';
-import { listAssumptions } from '../../quotes/rules/quote/quote-notes.ts';
-import { noBenchmarkDetails, toSubsidy } from '../../quotes/rules/quote/quote-subsidy.ts';
+import { noteEstimate } from '../../rules/expected/notes.ts';
+import { tableServices } from '../../rules/expected/services.ts';
+import { ask, makeMarket, makePlan } from '../../rules/market.fixture.ts';
+import { noteFictional } from '../../rules/quote/fictional.ts';
+import { noteCounty, noteMarket } from '../../rules/quote/place-notes.ts';
+import { listNotes } from '../../rules/quote/quote-item.ts';
+import { listAssumptions } from '../../rules/quote/quote-notes.ts';
+import { noBenchmarkDetails, toSubsidy } from '../../rules/quote/quote-subsidy.ts';
 import {
   describeRenewal,
   inYear,
@@ -15,9 +15,9 @@ import {
   noteHousehold,
   noteVariant,
   noteYear,
-} from '../../quotes/rules/renewal/renewal-notes.ts';
-import { findAssistance } from '../../quotes/rules/subsidy/assistance.ts';
-import { law } from '../../quotes/rules/subsidy/law.ts';
+} from '../../rules/renewal/renewal-notes.ts';
+import { findAssistance } from '../../rules/subsidy/assistance.ts';
+import { law } from '../../rules/subsidy/law.ts';
 import { englishPo, fromEnglishPo, spanish } from './catalog.fixture.ts';
 import { readEntries } from './catalog.ts';
 import { english } from './english.ts';

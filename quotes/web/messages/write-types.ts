@@ -1,4 +1,4 @@
-/** `bun web/messages/write-types.ts`: writes the types of the messages, and checks their translations. */
+/** `bun quotes/web/messages/write-types.ts`: writes the types of the messages, and checks their translations. */
 import { join } from 'node:path';
 import { compileCatalog, readEnglish, writeTypes } from './catalog.ts';
 

@@ -1,6 +1,6 @@
 /** Says prices and limits from their parts. A test holds them to what `toPrice` and `writeLimit` say in English. */
-import { notCovered, type Price, toPrice } from '../../src/plan/care/cost-sharing.ts';
-import type { Benefit } from '../../src/plan/types.ts';
+import { notCovered, type Price, toPrice } from '../../../src/plan/care/cost-sharing.ts';
+import type { Benefit } from '../../../src/plan/types.ts';
 import type { Locale } from './locale.ts';
 
 export function sayPrice({ say }: Locale, terms: Price & { readonly tier?: string }): string {

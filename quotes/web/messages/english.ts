@@ -1,10 +1,10 @@
 /** English needs no catalog: a text of the page is its own ID, and the rules word their results in English. */
 
-import { writeLimit } from '../../files/sheets/cells.ts';
-import { toPrice } from '../../src/plan/care/cost-sharing.ts';
-import { namedServices } from '../../src/plan/care/service-words.ts';
-import { creditSource, warnIfYearIsOver } from '../../src/plan/rating/source.ts';
-import type { Note, Quote, Renewal, Subsidy } from '../../src/plan/types.ts';
+import { writeLimit } from '../../../files/sheets/cells.ts';
+import { toPrice } from '../../../src/plan/care/cost-sharing.ts';
+import { namedServices } from '../../../src/plan/care/service-words.ts';
+import { creditSource, warnIfYearIsOver } from '../../../src/plan/rating/source.ts';
+import type { Note, Quote, Renewal, Subsidy } from '../../../src/plan/types.ts';
 
 export type Values = Readonly<Record<string, string | number | undefined>>;
 

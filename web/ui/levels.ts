@@ -1,6 +1,6 @@
+import { type Text, t } from '../../quotes/web/messages/language.ts';
 import { variantLabels } from '../../src/plan/id.ts';
 import type { QuoteItem } from '../../src/plan/types.ts';
-import { type Text, t } from './language.ts';
 
 const levelNames = {
   Catastrophic: 'Catastrophic',

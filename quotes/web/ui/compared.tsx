@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { type Query, toggle } from '../address/query.ts';
-import { listPlans, useLoaded } from '../api.ts';
+import { type Query, toggle } from '../../../web/address/query.ts';
+import { listPlans, useLoaded } from '../../../web/api.ts';
+import { navigate, readQuery, toHref } from '../../../web/navigation/location.ts';
+import { Link } from '../../../web/ui/parts.tsx';
 import { t } from '../messages/language.ts';
-import { navigate, readQuery, toHref } from '../navigation/location.ts';
-import { Link } from './parts.tsx';
 
 export const maxCompared = 4;
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { By, type WebDriver, type WebElement } from 'selenium-webdriver';
-import { openInstance } from '../../local/instance.ts';
-import { screenshotFolder } from '../../workshop/reports.ts';
-import { moveDate } from '../support/chromium.ts';
-import { until } from '../support/until.ts';
+import { openInstance } from '../../../local/instance.ts';
+import { moveDate } from '../../../test/support/chromium.ts';
+import { until } from '../../../test/support/until.ts';
+import { screenshotFolder } from '../../../workshop/reports.ts';
 
 const timeoutMs = 60_000;
 const askAgainMs = 10_000;

@@ -1,6 +1,6 @@
 /** The language of the page. */
-import { toServiceName as findServiceName } from '../../src/plan/care/service-words.ts';
-import type { Query } from '../address/query.ts';
+import { toServiceName as findServiceName } from '../../../src/plan/care/service-words.ts';
+import type { Query } from '../../../web/address/query.ts';
 import { english, type ValuesOf, type Words } from './english.ts';
 import type { Texts } from './generated/types.ts';
 import { languages } from './languages.ts';

@@ -1,4 +1,4 @@
-import type { Entries } from '../../add-on/entries.ts';
+import type { Entries } from '../../add-on/page-build.ts';
 import { listStatesByFips } from '../../src/plan/places/counties.ts';
 
 /** Reduces the county table to its states, for the prefetch script. A macro would fail in an installed package. */

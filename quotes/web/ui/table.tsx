@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { toPremium } from './parts.tsx';
+import { toPremium } from '../../../web/ui/parts.tsx';
 
 export type Column<Item> = readonly [title: string, show: (item: Item) => ComponentChildren];
 

@@ -1,4 +1,4 @@
-import type { components } from '../src/routes/generated/types.ts';
+import type { components } from '../../src/routes/generated/types.ts';
 
 type Place = components['schemas']['Place'];
 

@@ -2,7 +2,7 @@
  * Lets the browser ask before it closes a tab that has a broker's only copy of some work. Signing out asks for the same
  * reason. It is in the main script, because the tab may have been reloaded in the plan finder since.
  */
-import { toStorageName } from './site.ts';
+import { toStorageName } from '../../web/site.ts';
 
 const name = toStorageName('tab-work');
 

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { Capabilities, WebDriver } from 'selenium-webdriver';
 import { Executor, HttpClient } from 'selenium-webdriver/http';
-import { atEnd, makeFolder } from '../support/at-end.ts';
-import { chromiumArguments } from '../support/chromium.ts';
-import { freePort } from '../support/redis.ts';
-import { until } from '../support/until.ts';
+import { atEnd, makeFolder } from '../../../test/support/at-end.ts';
+import { chromiumArguments } from '../../../test/support/chromium.ts';
+import { freePort } from '../../../test/support/redis.ts';
+import { until } from '../../../test/support/until.ts';
 
 function stopAtEnd(child: Bun.Subprocess): void {
   atEnd(() => {

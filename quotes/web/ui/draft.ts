@@ -3,8 +3,8 @@
  * key for it, as for the other private parts, and starting over erases it with them.
  */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { readEntry } from './entry.ts';
-import { findPart, keepPart, makeKey } from './private-parts.ts';
+import { readEntry } from '../../../web/navigation/entry.ts';
+import { findPart, keepPart, makeKey } from '../../../web/navigation/private-parts.ts';
 
 function readDraft<Value>(basis: string): Value | undefined {
   const kept = JSON.parse(findPart(readEntry().draft ?? '') ?? 'null');

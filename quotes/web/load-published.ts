@@ -1,11 +1,11 @@
-import { announceEdition } from '../../../web/edition.ts';
-import { isPublished } from '../../../web/session.ts';
+import { announceEdition } from '../../web/edition.ts';
+import { isPublished } from '../../web/session.ts';
 
-let published: typeof import('../../web/published.ts') | undefined;
+let published: typeof import('./published.ts') | undefined;
 
 export async function loadPublished() {
   // Even a script that is loaded would arrive only after the next frame.
-  published ??= await import('../../web/published.ts');
+  published ??= await import('./published.ts');
   published.editions.addEventListener('change', announceEdition);
   return published;
 }

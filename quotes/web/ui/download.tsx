@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
-import type { Sheet } from '../../files/sheets/sheet.ts';
-import { toReason } from '../api.ts';
+import type { Sheet } from '../../../files/sheets/sheet.ts';
+import { toReason } from '../../../web/api.ts';
+import { loadScript } from '../../../web/ui/on-demand.tsx';
 import { t } from '../messages/language.ts';
-import { loadScript } from './on-demand.tsx';
 
 /** A button that saves sheets as a workbook. The code that writes it is loaded on the first press. */
 export function DownloadButton(props: {
@@ -15,7 +15,7 @@ export function DownloadButton(props: {
     if (state.isBusy) return;
     setState({ isBusy: true });
     try {
-      const { askWorker, saveFile } = await loadScript(() => import('./worker/ask.ts'));
+      const { askWorker, saveFile } = await loadScript(() => import('../../../web/ui/worker/ask.ts'));
       saveFile(await askWorker('write', { sheets: await props.toSheets() }), `${props.fileName}.xlsx`);
       setState({});
     } catch (error) {

@@ -33,7 +33,7 @@ test('the generated message types are up to date with en.po', async () => {
 });
 
 test('each text is in use', async () => {
-  const cwd = at('../..');
+  const cwd = at('../../..');
   const paths = ['web', 'src/plan', 'files/checks', 'quotes/rules', 'quotes/web'].flatMap((folder) => [
     ...new Bun.Glob(`${folder}/**/*.{ts,tsx}`).scanSync({ cwd }),
   ]);
