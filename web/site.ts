@@ -1,3 +1,4 @@
+import { areQuotesInstalled } from '#add-on/web/vocabulary.ts';
 import type { SiteConfig } from '../src/config/site-config.ts';
 
 /** The site that this page is part of. */
@@ -12,5 +13,5 @@ export const baseUrl = location.origin + location.pathname.replace(/\/explore\/?
 export const toStorageName = (name: string): string =>
   `planbase-${name}:${location.pathname.replace(/\/(index\.html)?$/, '')}/`;
 
-/** False on a server with `INSURANCE=off`, which gives no quotes. */
-export const hasInsurance = document.body.dataset['insurance'] !== 'off';
+/** False if the server gives no quotes, because they are not installed or because of `INSURANCE=off`. */
+export const hasInsurance = areQuotesInstalled && document.body.dataset['insurance'] !== 'off';

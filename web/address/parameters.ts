@@ -1,90 +1,37 @@
 /** Every parameter that the state of the page can have. Any other name fails the type check, and is dropped from links. */
+import { addedParameters } from '#add-on/web/vocabulary.ts';
+import { choice, content, lasting, type Parameter } from './parameter.ts';
 
-export interface Parameter {
-  /** Whether links, the address bar and so the browser's history may have it. Otherwise it stays in the tab. */
-  readonly isPublic?: true;
-  /** Whether it describes the household or its location. It carries over to a new search, and New quote erases it. */
-  readonly isHousehold?: true;
-  /** In a quote, these values stay in the tab, because only a private answer makes the finder offer them. */
-  readonly privateValues?: readonly string[];
-}
-
-const personal = { isHousehold: true } as const;
-const household = { isPublic: true, isHousehold: true } as const;
-const choice = { isPublic: true } as const;
-
-export const parameters = {
-  // The shopper. `shopper.ts` defines the format of the values.
-  income: personal,
-  previousIncome: personal,
-  earnedIncome: personal,
-  monthlyIncome: personal,
-  confirmedIncome: personal,
-  jobOffer: personal,
-  start: personal,
-  coverageEnds: personal,
-  householdSize: personal,
-  pastUse: personal,
-  care: personal,
-  drug: personal,
-  services: personal,
-  usesTobacco: personal,
-  isPregnant: personal,
-  getsNoCredit: personal,
-  hasOtherPlan: personal,
-  hasExemption: personal,
-  isTribalMember: personal,
-  hasNoProgram: personal,
-  wasDenied: personal,
-  // `no` if those who get no tax credit had none in the year of the current plan, either.
-  losesCredit: personal,
-  // One of `policies`, instead of the advised one.
-  policy: personal,
-  county: household,
-  zipCode: household,
-  age: household,
-  needsNoCoverage: household,
-  self: household,
-  spouse: household,
-  dependent: household,
-
+const consoleParameters = {
   // The view.
-  view: choice,
-  list: choice,
-  lang: choice,
+  view: content,
+  list: content,
 
   // For those who see all organizations: the one that they have chosen to work in, and the one whose plans `plan` and
   // `compare` name. See `organization.ts`.
-  org: choice,
+  org: lasting,
   owner: choice,
 
-  // Plan IDs. `split` keeps a shopper's variant out of them.
-  plan: choice,
+  // Plan IDs: the plan that is open, and those that are selected.
+  plan: content,
   compare: choice,
-  currentPlan: choice,
-
-  // Lists.
-  kind: choice,
-  planYear: choice,
-  exchange: choice,
-  // From age 30, that takes an exemption.
-  metalLevel: { ...choice, privateValues: ['Catastrophic'] },
-  planType: choice,
-  issuer: choice,
-  feature: { ...choice, privateValues: ['coversDrugs'] },
-  deductibleMax: choice,
-  // Private, because it is a premium after the credit, from which the income follows.
-  premiumMax: {},
-  sort: { ...choice, privateValues: ['yearlyCost'] },
-  page: choice,
 
   // The search of all plans.
   q: choice,
+  sort: choice,
+  planYear: choice,
+  market: choice,
+  county: choice,
+  zipCode: choice,
+  metalLevel: choice,
+  planType: choice,
+  issuer: choice,
   typed: choice,
   state: choice,
   attribute: choice,
   variant: choice,
   deductibleMin: choice,
+  deductibleMax: choice,
   outOfPocketLimitMin: choice,
   outOfPocketLimitMax: choice,
   // The code of a service that was chosen from a list. The next two are one that was typed into the search box.
@@ -93,7 +40,7 @@ export const parameters = {
   serviceName: choice,
   serviceCopayMax: choice,
   serviceDeductibleMax: choice,
-  cursor: choice,
+  cursor: content,
   field: choice,
   custom: choice,
 
@@ -105,19 +52,11 @@ export const parameters = {
 
   // Query: the body of a search.
   request: choice,
+} as const;
 
-  // A broker's list. A client's ID says nothing without that browser's storage.
-  client: choice,
-  group: choice,
-  // Private, and left out even of a link that includes the income.
-  clientName: {},
-
-  // Market position.
-  market: choice,
-  metal: choice,
-  insurer: choice,
-  whatIfIssuer: choice,
-  whatIfPercent: choice,
-} as const satisfies Record<string, Parameter>;
+export const parameters = { ...consoleParameters, ...addedParameters } satisfies Record<string, Parameter>;
 
 export type Name = keyof typeof parameters;
+
+/** The most selected plans that quotes show side by side. */
+export const maxCompared = 4;

@@ -1,8 +1,9 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
+import { keepHousehold } from '../../quotes/web/address/parameters.ts';
 import { readShopper, writeAnswers, writeShopper } from '../../quotes/web/address/shopper.ts';
 import { type Name, parameters } from './parameters.ts';
-import { join, keepHousehold, parseQuery, split, toLinkQuery, toQuery } from './query.ts';
+import { join, parseQuery, split, toLinkQuery, toQuery } from './query.ts';
 
 test('a name that is not in the table fails the type check, and is dropped from a link', () => {
   const query = parseQuery('age=40&diagnosis=asthma&constructor=1');

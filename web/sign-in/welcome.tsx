@@ -1,13 +1,13 @@
-import { t } from '../../quotes/web/messages/language.ts';
 import type { Query } from '../address/query.ts';
+import { t } from '../language.ts';
 import { isFramed } from '../session.ts';
 import { OutLink } from '../ui/parts.tsx';
-import { findSection, views } from '../views.ts';
+import { findAudience } from '../views.ts';
 
 /** Stands in for a view that requires a sign-in, and says what the visitor will find after it. */
 export function Welcome({ query, onSignIn }: { readonly query: Query; readonly onSignIn: () => void }) {
   // An address without parameters leads to Plans after the sign-in. In a frame, though, it is meant for shoppers.
-  const leadsToConsole = views[findSection(query)].audience === 'staff' || (`${query}` === '' && !isFramed);
+  const leadsToConsole = findAudience(query) === 'staff' || (`${query}` === '' && !isFramed);
   return (
     <div class="card empty welcome">
       {leadsToConsole ? (

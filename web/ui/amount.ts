@@ -1,5 +1,5 @@
 /** Dollars as people type them. Much of Latin America writes 38.000,50, and the United States 38,000.50. */
-import { t } from '../../quotes/web/messages/language.ts';
+import { t } from '../language.ts';
 
 /** `38,00` may be a typo for `38,000`, so a comma starts the cents only after four digits. */
 const forms = [

@@ -1,8 +1,8 @@
 /** Controls that narrow a list. Each one is a parameter of the address. */
 
-import { t } from '../../quotes/web/messages/language.ts';
 import type { Name } from '../address/parameters.ts';
 import { type Changes, type Query, toggle } from '../address/query.ts';
+import { t } from '../language.ts';
 import { navigate, toHref } from '../navigation/location.ts';
 import { readAmount, toAmountAttributes } from './amount.ts';
 import { Field } from './field.tsx';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { t } from '../../quotes/web/messages/language.ts';
 import { useLoaded } from '../api.ts';
+import { t } from '../language.ts';
 import { Loaded } from './parts.tsx';
 
 export const loadScript = <Script,>(load: () => Promise<Script>): Promise<Script> =>

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
-import { t } from '../../quotes/web/messages/language.ts';
+import { useLayoutEffect } from 'preact/hooks';
 import type { ChangeLine } from '../../src/plan/rates/describe.ts';
 import type { Changes } from '../address/query.ts';
 import type { Loading } from '../api.ts';
+import { t } from '../language.ts';
 import { toHref } from '../navigation/location.ts';
 import { siteName } from '../site.ts';
 import { toLevelName, toVariantLabel } from './levels.ts';
@@ -45,13 +45,6 @@ export function Loaded<Value>(props: {
       {value !== undefined && <div aria-busy={isOld}>{props.children(value)}</div>}
     </>
   );
-}
-
-/** Keeps its previous content while new content loads, so that a change renders a long list only once. */
-export function FrozenWhileBusy(props: { readonly isBusy: boolean; readonly children: ComponentChildren }) {
-  const kept = useRef(props.children);
-  if (!props.isBusy) kept.current = props.children;
-  return <>{kept.current}</>;
 }
 
 export function Failure({ of: { error, retry } }: { readonly of: Loading<unknown> }) {
@@ -114,6 +107,8 @@ export function toPremium(amount: number): string {
   return premiums.format(amount);
 }
 
+export const showAmount = (amount: number | undefined) => (amount === undefined ? '–' : toPremium(amount));
+
 export const toTime = (at: string): string =>
   new Date(at).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' });
 
@@ -128,19 +123,6 @@ export function Changed({ line: { from, to } }: { readonly line: ChangeLine }) {
         </>
       )}
       <ins>{to}</ins>
-    </>
-  );
-}
-
-/** Warnings that go above the figures that they are about. */
-export function Banners({ of: texts }: { readonly of: readonly string[] }) {
-  return (
-    <>
-      {texts.map((text) => (
-        <p key={text} class="note banner">
-          {text}
-        </p>
-      ))}
     </>
   );
 }

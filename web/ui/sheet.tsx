@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { t } from '../../quotes/web/messages/language.ts';
+import { t } from '../language.ts';
 import { enterSheet } from '../navigation/sheet-entry.ts';
 import { unfoldInvalid } from './unfold-invalid.ts';
 

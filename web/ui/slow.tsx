@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { t } from '../../quotes/web/messages/language.ts';
+import { t } from '../language.ts';
 import { readQuery } from '../navigation/location.ts';
-import { findSection, views } from '../views.ts';
+import { findAudience } from '../views.ts';
 
 const patienceMs = 10_000;
 
@@ -15,7 +15,7 @@ export function Slow() {
     const timer = setTimeout(() => setLate(true), patienceMs);
     return () => clearTimeout(timer);
   }, []);
-  if (!isLate || views[findSection(readQuery())].audience !== 'shoppers') return null;
+  if (!isLate || findAudience(readQuery()) !== 'shoppers') return null;
   return (
     <p role="alert" class="card note part row failure">
       {t('This is taking longer than usual. Check your connection.')}

@@ -5,20 +5,7 @@ import { toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { namedServices } from '../../../src/plan/care/service-words.ts';
 import { creditSource, warnIfYearIsOver } from '../../../src/plan/rating/source.ts';
 import type { Note, Quote, Renewal, Subsidy } from '../../../src/plan/types.ts';
-
-export type Values = Readonly<Record<string, string | number | undefined>>;
-
-/** The arguments after a message's ID. */
-export type ValuesOf<Named> = [keyof Named] extends [never] ? [] : [Named & Values];
-
-const plural = /^\{count, plural, one \{(.*)\} other \{(.*)\}\}$/;
-
-/** Knows only the two forms of ICU that English texts use, which saves their readers the download of Lingui. */
-function fillIn(text: string, values: Values = {}): string {
-  const { count = 0 } = values;
-  const form = plural.exec(text)?.[count === 1 ? 1 : 2]?.replace('#', () => count.toLocaleString('en-US'));
-  return (form ?? text).replaceAll(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`);
-}
+import { fillIn } from '../../../web/language.ts';
 
 const toText = ({ text }: Note): string => text;
 

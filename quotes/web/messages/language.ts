@@ -1,12 +1,9 @@
 /** The language of the page. */
 import { toServiceName as findServiceName } from '../../../src/plan/care/service-words.ts';
 import type { Query } from '../../../web/address/query.ts';
-import { english, type ValuesOf, type Words } from './english.ts';
-import type { Texts } from './generated/types.ts';
+import { setPageLanguage, t } from '../../../web/language.ts';
+import { english, type Words } from './english.ts';
 import { languages } from './languages.ts';
-
-/** A text of `en.po`. Any other text fails the type check. */
-export type Text = keyof Texts;
 
 /** Says things in the language of the page. */
 export let say = english;
@@ -34,10 +31,8 @@ export async function loadWords(language: string): Promise<Words> {
 
 export function speak(words = english): void {
   say = words;
+  setPageLanguage(words);
 }
-
-/** Translates a text of `en.po` and fills in its values: `t('Age {age}', { age: 40 })`. */
-export const t = <T extends Text>(text: T, ...[values]: ValuesOf<Texts[T]>): string => say.text(text, values);
 
 /** Joins with commas and "and". */
 export const toList = (items: readonly (string | number)[]): string =>

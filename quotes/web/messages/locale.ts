@@ -1,6 +1,6 @@
 /** Formats the messages of one catalog. */
 import { setupI18n } from '@lingui/core';
-import type { Values, ValuesOf } from './english.ts';
+import type { Values, ValuesOf } from '../../../web/language.ts';
 import type { RuleMessages } from './generated/types.ts';
 import { toKey } from './key.ts';
 import type { Catalog } from './languages.ts';

@@ -1,11 +1,11 @@
 /** One plan, a comparison, how to enroll, and the list as a workbook. They are a script of their own, so that the first results arrive sooner. */
-import type { Components } from '../../../web/ui/view-components.ts';
+import type { Components } from '../../../web/ui/view-components.tsx';
 import { Compare } from './compare/compare.tsx';
 import { EnrollView } from './enroll/enroll-view.tsx';
 import { IncomeView } from './income/income-view.tsx';
 import { PlanView } from './plan/plan.tsx';
 
-export const components: Components<'details'> = {
+export const components: Components<'plan' | 'compare' | 'income' | 'enroll'> = {
   compare: Compare,
   income: IncomeView,
   enroll: EnrollView,

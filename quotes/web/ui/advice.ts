@@ -1,12 +1,12 @@
 /** The sentences of a renewal's conclusion that the finder and a broker's proposal share. They decide nothing. */
 
 import { toDollars } from '../../../src/plan/care/cost-sharing.ts';
+import { type Text, t } from '../../../web/language.ts';
 import { type Calendar, isClosed } from '../../rules/enrollment/calendar.ts';
 import type { Conclusion } from '../../rules/renewal/conclusion.ts';
 import type { DoingNothing } from '../../rules/renewal/doing-nothing.ts';
 import type { Loss, Option } from '../../rules/renewal/option.ts';
 import { join } from '../../rules/sentences.ts';
-import { type Text, t } from '../messages/language.ts';
 import { toDayName } from './deadline.ts';
 import { describePeriod } from './period.ts';
 

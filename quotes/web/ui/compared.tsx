@@ -1,11 +1,10 @@
 import type { ComponentChildren } from 'preact';
+import { maxCompared } from '../../../web/address/parameters.ts';
 import { type Query, toggle } from '../../../web/address/query.ts';
 import { listPlans, useLoaded } from '../../../web/api.ts';
+import { t } from '../../../web/language.ts';
 import { navigate, readQuery, toHref } from '../../../web/navigation/location.ts';
 import { Link } from '../../../web/ui/parts.tsx';
-import { t } from '../messages/language.ts';
-
-export const maxCompared = 4;
 
 /** Adds a plan to the comparison, or takes it out. */
 export function CompareBox(props: {

@@ -2,9 +2,9 @@
 
 import { toDollars } from '../../../src/plan/care/cost-sharing.ts';
 import type { QuoteItem } from '../../../src/plan/types.ts';
+import { t } from '../../../web/language.ts';
 import { Amounts } from '../../../web/ui/band.tsx';
 import { toYearCosts, type YearCosts } from '../../rules/expected/year-costs.ts';
-import { t } from '../messages/language.ts';
 import { describeTotal } from './period.ts';
 
 /** Returns the end of the scale for these plans' bars. Its midpoint is a round number, too. */

@@ -1,5 +1,5 @@
 /** What the terms of health insurance mean. It is loaded when somebody asks. */
-import { type Text, t } from '../messages/language.ts';
+import { type Text, t } from '../../../web/language.ts';
 
 const glossary = {
   premium: ['Monthly premium', 'What you pay each month to have the plan, even if you get no care.'],

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import type { Sheet } from '../../../files/sheets/sheet.ts';
 import { toReason } from '../../../web/api.ts';
+import { t } from '../../../web/language.ts';
 import { loadScript } from '../../../web/ui/on-demand.tsx';
-import { t } from '../messages/language.ts';
 
 /** A button that saves sheets as a workbook. The code that writes it is loaded on the first press. */
 export function DownloadButton(props: {

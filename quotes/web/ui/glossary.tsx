@@ -1,10 +1,10 @@
 /** Explains the terms of health insurance where they appear. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { t } from '../../../web/language.ts';
 import { OnDemand } from '../../../web/ui/on-demand.tsx';
 import { Metal } from '../../../web/ui/parts.tsx';
 import { openSheet, Sheet } from '../../../web/ui/sheet.tsx';
-import { t } from '../messages/language.ts';
 import type { TermName } from './definitions.tsx';
 
 export type { TermName };

@@ -2,10 +2,10 @@
 
 import { toMoney } from '../../../src/plan/care/cost-sharing.ts';
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
+import { t } from '../../../web/language.ts';
 import type { Calendar } from '../../rules/enrollment/calendar.ts';
 import { type CheaperOffer, findCheaperOffer, hasJobDeadline } from '../../rules/quote/job-plan.ts';
 import { join } from '../../rules/sentences.ts';
-import { t } from '../messages/language.ts';
 import { toDayName } from './deadline.ts';
 
 export function describeCheaperOffer({ price, isForFamily }: CheaperOffer): string {

@@ -1,6 +1,7 @@
 /** Describes the months that a quote's amounts cover. An individual plan ends on December 31. */
 import { toMonthName } from '../../../src/lib/days.ts';
-import { say, t } from '../messages/language.ts';
+import { t } from '../../../web/language.ts';
+import { say } from '../messages/language.ts';
 
 /** Follows an amount: `a year`, or `from July to December`. */
 export function describePeriod(months = 12): string {

@@ -1,11 +1,5 @@
-/** Where on the page somebody is. */
+/** Brings a shopper back to the plan at which they have left the finder's list. */
 import { type Query, toQuery } from '../../../web/address/query.ts';
-
-/** Lets keyboards and screen readers begin at the top of a new view. */
-export function focusContent(): void {
-  document.querySelector<HTMLElement>('main')?.focus({ preventScroll: true });
-  scrollTo(0, 0);
-}
 
 /** The plan at which somebody has left the finder's list, and where it was on the screen. */
 let place: { readonly list: string; readonly name: string; readonly top: number } | undefined;

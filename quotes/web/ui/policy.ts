@@ -1,9 +1,10 @@
 /** Who is on which policy, in the words that the finder and a broker's proposal share. */
 
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
+import { t } from '../../../web/language.ts';
 import { findSplit, listBuyers } from '../../rules/quote/policy.ts';
 import { join } from '../../rules/sentences.ts';
-import { t, toList } from '../messages/language.ts';
+import { toList } from '../messages/language.ts';
 
 /** Such as `you (36)` or `the person age 34`, to follow "for". */
 function namePeople({ people }: QuoteRequest, positions: readonly number[]): string {

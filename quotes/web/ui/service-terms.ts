@@ -2,7 +2,8 @@ import type { Limit } from '../../../files/sheets/cells.ts';
 import type { Service } from '../../../src/plan/care/benefits.ts';
 import { toMoney } from '../../../src/plan/care/cost-sharing.ts';
 import type { QuoteItem } from '../../../src/plan/types.ts';
-import { say, t } from '../messages/language.ts';
+import { t } from '../../../web/language.ts';
+import { say } from '../messages/language.ts';
 
 type Terms = Omit<NonNullable<QuoteItem['services']>[number], 'service'> & Pick<Service, 'ownDeductible'>;
 

@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { toPremium } from '../../../web/ui/parts.tsx';
 
 export type Column<Item> = readonly [title: string, show: (item: Item) => ComponentChildren];
 
@@ -51,8 +50,6 @@ export function Table<Item>(props: {
     </div>
   );
 }
-
-export const showAmount = (amount: number | undefined) => (amount === undefined ? '–' : toPremium(amount));
 
 /** Renders a table cell's main value, with a detail in small print below it. */
 export function showBoth(main: ComponentChildren, below: string | undefined) {

@@ -1,4 +1,4 @@
-import { focusContent } from '../../../quotes/web/ui/place.ts';
+import { focusContent } from '../../navigation/focus.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import { readMe } from '../../session.ts';
 import { findOwner } from '../console/find-owners.ts';

@@ -1,5 +1,5 @@
+import { t } from '../../../../web/language.ts';
 import { change } from '../../../../web/ui/filters.tsx';
-import { t } from '../../messages/language.ts';
 
 export function SortBy(props: { readonly sorts: Readonly<Record<string, string>>; readonly value: string }) {
   return (

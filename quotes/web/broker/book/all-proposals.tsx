@@ -1,14 +1,15 @@
 import { useEffect } from 'preact/hooks';
 import { count } from '../../../../src/lib/count.ts';
 import { inGroups } from '../../../../src/lib/groups.ts';
-import { type Query, readPage } from '../../../../web/address/query.ts';
+import type { Query } from '../../../../web/address/query.ts';
 import type { Loading } from '../../../../web/api.ts';
+import { focusContent } from '../../../../web/navigation/focus.ts';
 import { Icon } from '../../../../web/ui/icon.tsx';
 import { Long } from '../../../../web/ui/long.tsx';
 import { Link, Loaded } from '../../../../web/ui/parts.tsx';
 import { listDoubts } from '../../../people-files/book/groups.ts';
+import { readPage } from '../../address/page-number.ts';
 import { Note } from '../../ui/note.tsx';
-import { focusContent } from '../../ui/place.ts';
 import { useAgency } from '../../ui/print/agency.ts';
 import { AgencyForm } from '../../ui/print/agency-form.tsx';
 import { nameClient } from '../clients/household.ts';

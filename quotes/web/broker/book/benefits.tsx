@@ -2,8 +2,9 @@
 import { type Price, toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import { splitVariant, toShownId } from '../../../../src/plan/id.ts';
 import type { QuoteItem } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { isCovered } from '../../../rules/drugs/coverage.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { doctorVisit } from '../../ui/plan-row.tsx';
 import { nameItem, type Shown } from './letter.ts';
 

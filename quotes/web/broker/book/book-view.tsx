@@ -1,6 +1,7 @@
 import type { ComponentChildren, ComponentProps } from 'preact';
 import { useState } from 'preact/hooks';
-import { hasPlace, type Query } from '../../../../web/address/query.ts';
+import type { Query } from '../../../../web/address/query.ts';
+import { hasPlace } from '../../../../web/address/subject.ts';
 import { Band } from '../../../../web/ui/band.tsx';
 import { useTitle } from '../../../../web/ui/parts.tsx';
 import { Note } from '../../ui/note.tsx';

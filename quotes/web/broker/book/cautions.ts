@@ -3,11 +3,12 @@
 import { groupBy } from '../../../../src/lib/group-by.ts';
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import type { Note } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { revealingNotes } from '../../../people-files/book/report.ts';
 import { leavesOutMedicare } from '../../../people-files/book/without-medicare.ts';
 import type { Change } from '../../../rules/renewal/conclusion.ts';
 import { join, type Sentence } from '../../../rules/sentences.ts';
-import { say, t, toList } from '../../messages/language.ts';
+import { say, toList } from '../../messages/language.ts';
 import { describeLoss } from '../../ui/advice.ts';
 import { toDayName } from '../../ui/deadline.ts';
 import { noteJobPlan } from '../../ui/job-plan.ts';

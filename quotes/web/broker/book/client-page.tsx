@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { parseObjectId } from '../../../../src/plan/id.ts';
 import { parseQuery, type Query } from '../../../../web/address/query.ts';
+import { focusContent } from '../../../../web/navigation/focus.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { Icon } from '../../../../web/ui/icon.tsx';
@@ -10,7 +11,6 @@ import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { listRemarks } from '../../../people-files/book/report.ts';
 import { chooseLanguage } from '../../messages/language.ts';
 import { languages } from '../../messages/languages.ts';
-import { focusContent } from '../../ui/place.ts';
 import { useAgency } from '../../ui/print/agency.ts';
 import { AgencyForm } from '../../ui/print/agency-form.tsx';
 import { NameField } from '../../ui/print/name-field.tsx';

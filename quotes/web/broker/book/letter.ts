@@ -4,6 +4,7 @@ import { toLongDay } from '../../../../src/lib/days.ts';
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import { toShownId } from '../../../../src/plan/id.ts';
 import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../../src/plan/types.ts';
+import { type Text, t } from '../../../../web/language.ts';
 import { listContradictions, listRenewalContradictions } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import type { Calendar } from '../../../rules/enrollment/calendar.ts';
@@ -14,7 +15,7 @@ import type { NewToMedicare } from '../../../rules/renewal/medicare.ts';
 import type { Option } from '../../../rules/renewal/option.ts';
 import { losesPlan } from '../../../rules/renewal/switching.ts';
 import { join, type Sentence } from '../../../rules/sentences.ts';
-import { say, type Text, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import {
   describePremium,
   describeSaving,

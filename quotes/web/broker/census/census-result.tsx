@@ -6,7 +6,7 @@ import { Band } from '../../../../web/ui/band.tsx';
 import { Field } from '../../../../web/ui/field.tsx';
 import { Icon } from '../../../../web/ui/icon.tsx';
 import { Long } from '../../../../web/ui/long.tsx';
-import { Metal, toPremium } from '../../../../web/ui/parts.tsx';
+import { Metal, showAmount, toPremium } from '../../../../web/ui/parts.tsx';
 import { concludeQuote } from '../../../people-files/census/conclusion.ts';
 import {
   describeCensus,
@@ -28,7 +28,7 @@ import {
 } from '../../../people-files/census/report.ts';
 import { DownloadButton } from '../../ui/download.tsx';
 import { Note } from '../../ui/note.tsx';
-import { type Column, showAmount, showBoth, Table } from '../../ui/table.tsx';
+import { type Column, showBoth, Table } from '../../ui/table.tsx';
 import { maxProposed, toLongDay } from './proposal.tsx';
 
 interface Props {

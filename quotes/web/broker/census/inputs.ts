@@ -1,13 +1,14 @@
 /** Reads an employer's census, and asks for its quote. */
 
 import type { components } from '../../../../src/routes/generated/types.ts';
-import { client, findPlaces, take } from '../../../../web/api.ts';
+import { client, take } from '../../../../web/api.ts';
 import { readAmount } from '../../../../web/ui/amount.ts';
 import { askWorker } from '../../../../web/ui/worker/ask.ts';
 import type { Tasks } from '../../../../web/ui/worker/tasks.ts';
 import type { Report } from '../../../people-files/census/report.ts';
 import { type Terms, toGroupRequest } from '../../../people-files/census/terms.ts';
 import { describeRefusal } from '../../../people-files/refusals.ts';
+import { findPlaces } from '../../find-places.ts';
 import { oncePerKey } from '../spreadsheet/kept.ts';
 import { type Source, toSpreadsheet } from '../spreadsheet/source.ts';
 import { allowInTabCopy, type Inputs, type Share } from './entered.ts';

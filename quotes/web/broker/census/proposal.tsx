@@ -4,7 +4,7 @@ import { toServiceName } from '../../../../src/plan/care/service-words.ts';
 import { toShownId } from '../../../../src/plan/id.ts';
 import type { GroupQuoteItem } from '../../../../src/plan/types.ts';
 import { Amounts } from '../../../../web/ui/band.tsx';
-import { toPremium } from '../../../../web/ui/parts.tsx';
+import { showAmount, toPremium } from '../../../../web/ui/parts.tsx';
 import { concludeQuote } from '../../../people-files/census/conclusion.ts';
 import {
   describeCensus,
@@ -27,7 +27,6 @@ import { NameField } from '../../ui/print/name-field.tsx';
 import { NextStep, Paper } from '../../ui/print/paper.tsx';
 import { SbcLinks } from '../../ui/print/sbc-links.tsx';
 import { listTerms } from '../../ui/service-terms.ts';
-import { showAmount } from '../../ui/table.tsx';
 
 /** As many as fit side by side on paper. */
 export const maxProposed = 4;

@@ -1,4 +1,4 @@
-import { hasPlace } from '../../../../web/address/query.ts';
+import { hasPlace } from '../../../../web/address/subject.ts';
 import { client, useLoaded } from '../../../../web/api.ts';
 import { findShoppingYear } from '../../../rules/enrollment/days.ts';
 import { toHouseholdRequest } from '../../address/request.ts';

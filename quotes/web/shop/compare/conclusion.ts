@@ -1,10 +1,11 @@
 /** The headline of a comparison, on the screen and on paper. */
 
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
+import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import { findTradeOff } from '../../../rules/expected/trade-off.ts';
 import { toYearCosts } from '../../../rules/expected/year-costs.ts';
-import { t, toList } from '../../messages/language.ts';
+import { toList } from '../../messages/language.ts';
 import { describePeriod } from '../../ui/period.ts';
 import { keepPlain } from '../../ui/plain-name.ts';
 import { type Compared, toShortName } from './compared.ts';

@@ -1,6 +1,6 @@
+import { t } from '../../../../web/language.ts';
 import { site } from '../../../../web/site.ts';
 import { Icon } from '../../../../web/ui/icon.tsx';
-import { t } from '../../messages/language.ts';
 import type { Letterhead, useAgency } from '../../ui/print/agency.ts';
 import { NameField } from '../../ui/print/name-field.tsx';
 

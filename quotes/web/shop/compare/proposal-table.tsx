@@ -2,10 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { nameIssuer, toShownId } from '../../../../src/plan/id.ts';
 import { findKind } from '../../../../src/plan/kind.ts';
-import { describeLevel } from '../../../../web/ui/levels.ts';
+import { t } from '../../../../web/language.ts';
 import { toPremium } from '../../../../web/ui/parts.tsx';
 import type { Shopper } from '../../address/shopper.ts';
-import { say, t, toServiceName } from '../../messages/language.ts';
+import { say, toServiceName } from '../../messages/language.ts';
+import { describeLevel } from '../../ui/describe-level.ts';
 import { isBeforeCredit } from '../finder/notes.tsx';
 import type { QuotedPlan } from '../finder/quotes.ts';
 import { type Compared, toShortName } from './compared.ts';

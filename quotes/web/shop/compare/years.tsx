@@ -1,5 +1,5 @@
+import { t } from '../../../../web/language.ts';
 import { toHref } from '../../../../web/navigation/location.ts';
-import { t } from '../../messages/language.ts';
 import { nameSuccessor } from '../../ui/advice.ts';
 import { Legend, toScale } from '../../ui/cost-bar.tsx';
 import { titleCosts } from '../../ui/period.ts';

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { DrugNames } from '../../../../src/plan/types.ts';
 import { client, take, useLoaded } from '../../../../web/api.ts';
+import { t } from '../../../../web/language.ts';
 import { Loaded } from '../../../../web/ui/parts.tsx';
 import { nameProduct } from '../../../rules/drugs/catalog.ts';
-import { t } from '../../messages/language.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { toDose, toLabelName } from './label-name.ts';
 

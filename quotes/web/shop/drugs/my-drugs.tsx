@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { Prescription, Quote } from '../../../../src/plan/types.ts';
 import { useLoaded } from '../../../../web/api.ts';
+import { t } from '../../../../web/language.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { defaultFills, maxDrugs, toCatalog } from '../../../rules/drugs/catalog.ts';
-import { t } from '../../messages/language.ts';
 import { CountAndPrice, RemoveButton } from '../finder/entry-fields.tsx';
 import { DrugSearch, loadDrugNames } from './drug-search.tsx';
 import { nameLabel } from './words.ts';

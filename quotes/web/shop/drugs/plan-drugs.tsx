@@ -1,8 +1,8 @@
 import type { QuotedDrug, QuoteItem } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { Icon } from '../../../../web/ui/icon.tsx';
 import { OutLink } from '../../../../web/ui/parts.tsx';
 import { coverageLabels } from '../../../rules/drugs/wording.ts';
-import { t } from '../../messages/language.ts';
 import {
   describeDrugList,
   isUncovered,

@@ -4,6 +4,7 @@ import { toLongDay } from '../../../../src/lib/days.ts';
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import { roundToTen } from '../../../../src/plan/money.ts';
 import type { QuotedDrug, QuoteItem, Renewal } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../../rules/drugs/notes.ts';
 import {
   changeSentences,
@@ -11,7 +12,7 @@ import {
   type DrugChange,
   explainChange,
 } from '../../../rules/drugs/wording.ts';
-import { say, t, toList, toServiceName } from '../../messages/language.ts';
+import { say, toList, toServiceName } from '../../messages/language.ts';
 import { toLabelName } from './label-name.ts';
 
 export const nameLabel = ({ name, rxcui }: Pick<QuotedDrug, 'name' | 'rxcui'>): string =>

@@ -1,7 +1,7 @@
 /** What to do before applying. */
 import type { Plan } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { OutLink } from '../../../../web/ui/parts.tsx';
-import { t } from '../../messages/language.ts';
 
 /** Links to the insurer's own lists, or says what to ask where the files have none. */
 export function CheckCare({

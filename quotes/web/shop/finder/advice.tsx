@@ -3,6 +3,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import { Link, OutLink } from '../../../../web/ui/parts.tsx';
@@ -14,7 +15,7 @@ import type { Situation } from '../../../rules/quote/situation.ts';
 import { join } from '../../../rules/sentences.ts';
 import { medicareAge } from '../../../rules/subsidy/programs.ts';
 import { isPriced, readShopper } from '../../address/shopper.ts';
-import { say, t, toList, toServiceName } from '../../messages/language.ts';
+import { say, toList, toServiceName } from '../../messages/language.ts';
 import { describeChance, describeDeadline, describeWithoutGap } from '../../ui/deadline.ts';
 import { describeCheaperOffer, describeJobDeadline, describeTimeToJoin } from '../../ui/job-plan.ts';
 import { Note } from '../../ui/note.tsx';

@@ -1,4 +1,4 @@
-import { t } from '../../messages/language.ts';
+import { t } from '../../../../web/language.ts';
 import { Note } from '../../ui/note.tsx';
 import { type Answering, changeAge, listRows, restorePerson } from './answers.ts';
 

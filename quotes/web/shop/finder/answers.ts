@@ -2,7 +2,8 @@
 
 import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import { fromCents, toCents } from '../../../../src/plan/money.ts';
-import { hasPlace, type Query } from '../../../../web/address/query.ts';
+import type { Query } from '../../../../web/address/query.ts';
+import { hasPlace } from '../../../../web/address/subject.ts';
 import { readAmount } from '../../../../web/ui/amount.ts';
 import type { Dates } from '../../../rules/enrollment/quote-calendar.ts';
 import { findChangedIncome } from '../../../rules/subsidy/changed-income.ts';

@@ -1,9 +1,10 @@
 /** Keeps a list of plans from repeating a note on every card. */
 
 import type { Note, Quote, QuoteItem } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { isDrugNote } from '../../../rules/drugs/notes.ts';
 import { isMinor } from '../../../rules/expected/notes.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 
 const listOwnNotes = ({ notes = [] }: QuoteItem): Note[] =>
   notes.filter((note) => !isDrugNote(note) && !isMinor(note));

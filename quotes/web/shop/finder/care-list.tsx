@@ -1,7 +1,8 @@
 import type { Care } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { findDefaultPrice } from '../../../rules/care/care-years.ts';
 import { findTypicalPrice } from '../../../rules/care/typical-prices.ts';
-import { say, t, toServiceName } from '../../messages/language.ts';
+import { say, toServiceName } from '../../messages/language.ts';
 import { CountAndPrice, RemoveButton } from './entry-fields.tsx';
 
 /** A person's own list of care. A service counts as soon as it is chosen, so there is no button to forget. */

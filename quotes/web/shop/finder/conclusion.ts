@@ -1,8 +1,9 @@
 /** The two sentences at the top of the results. */
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { concludeIncome } from '../income/conclusion.ts';
 import { comparePicks } from './compare-picks.ts';
 import { findNoPlans, isBeforeCredit } from './notes.tsx';

@@ -1,6 +1,6 @@
+import { t } from '../../../../web/language.ts';
 import { OnDemand } from '../../../../web/ui/on-demand.tsx';
 import { openSheet, Sheet } from '../../../../web/ui/sheet.tsx';
-import { t } from '../../messages/language.ts';
 
 export function CopyLink(props: { readonly class?: string }) {
   return (

@@ -1,5 +1,6 @@
 import type { components } from '../../../../src/routes/generated/types.ts';
-import { say, t } from '../../messages/language.ts';
+import { t } from '../../../../web/language.ts';
+import { say } from '../../messages/language.ts';
 
 /** Asks which of several counties a place means. Each button sends the form. */
 export function Counties({ of: places }: { readonly of: readonly components['schemas']['Place'][] }) {

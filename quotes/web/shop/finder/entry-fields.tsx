@@ -1,9 +1,9 @@
 /** The controls that an entry of a shopper's care and one of their drugs have in common. */
 
+import { t } from '../../../../web/language.ts';
 import { readAmount, toAmountAttributes } from '../../../../web/ui/amount.ts';
 import { onFirstTap } from '../../../../web/ui/first-tap.ts';
 import { showUnlessTyping } from '../../../../web/ui/typed.ts';
-import { t } from '../../messages/language.ts';
 
 /** Asks how often something is needed, and what it costs each time. */
 export function CountAndPrice(props: {

@@ -3,12 +3,12 @@
 import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import { fromCents, toCents } from '../../../../src/plan/money.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
+import { focusContent } from '../../../../web/navigation/focus.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import { looksMonthly } from '../../../rules/quote/situation.ts';
 import { lacksAdults } from '../../../rules/subsidy/applicants.ts';
 import { readShopper, type Shopper } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
-import { focusContent } from '../../ui/place.ts';
 import { changeShopper } from './change-shopper.ts';
 import { readKind } from './quotes.ts';
 

@@ -1,5 +1,5 @@
+import { t } from '../../../../web/language.ts';
 import { Field } from '../../../../web/ui/field.tsx';
-import { t } from '../../messages/language.ts';
 import type { Answering } from './answers.ts';
 
 /** What changes a price, but is about no single person. */

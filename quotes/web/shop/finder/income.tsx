@@ -1,8 +1,8 @@
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { readAmount, toAmountAttributes } from '../../../../web/ui/amount.ts';
 import { readShopper } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
 import { Note } from '../../ui/note.tsx';
 import { type AmountName, type Answering, toAmountText } from './answers.ts';
 import { changeShopper } from './change-shopper.ts';

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import { split, toQuery } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { readQuery } from '../../../../web/navigation/location.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { selectOnFocus } from '../../../../web/ui/select-on-focus.ts';
-import { t } from '../../messages/language.ts';
 
 /** Offers the address of the view. What is private is included only if the sender says so. */
 export function LinkFields() {

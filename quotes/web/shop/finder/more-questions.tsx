@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Quote } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { OnDemand } from '../../../../web/ui/on-demand.tsx';
-import { t } from '../../messages/language.ts';
 import { type Answering, changePerson, hasFacts, listPeople, listRows } from './answers.ts';
 
 const load = () => import('./extras.ts');

@@ -1,8 +1,8 @@
 import type { Quote } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { careYearLabels, findCareYear } from '../../../rules/care/care-years.ts';
 import { isCareYear, type Shopper, type ShopperPerson } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
 import { MyDrugs } from '../drugs/my-drugs.tsx';
 import { CareList } from './care-list.tsx';
 import { changeShopper } from './change-shopper.ts';

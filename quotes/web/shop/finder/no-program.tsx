@@ -1,6 +1,6 @@
+import { t } from '../../../../web/language.ts';
 import { join } from '../../../rules/sentences.ts';
 import { type Shopper, withProgram } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
 import { changePeople } from './change-shopper.ts';
 import { describeExemptions } from './work-requirement.tsx';
 

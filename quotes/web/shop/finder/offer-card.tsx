@@ -2,12 +2,13 @@ import { type Price, toDollars } from '../../../../src/plan/care/cost-sharing.ts
 import { toShownId } from '../../../../src/plan/id.ts';
 import type { Quote, QuoteItem } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { toHref } from '../../../../web/navigation/location.ts';
 import { Amounts } from '../../../../web/ui/band.tsx';
 import { openSheet } from '../../../../web/ui/sheet.tsx';
 import { toListedCost } from '../../../rules/expected/year-costs.ts';
 import { hasCare, readShopper } from '../../address/shopper.ts';
-import { say, t, toServiceName } from '../../messages/language.ts';
+import { say, toServiceName } from '../../messages/language.ts';
 import { CompareBox, CompareLink } from '../../ui/compared.tsx';
 import { Term, toPriceTerm } from '../../ui/glossary.tsx';
 import { describeTotal } from '../../ui/period.ts';

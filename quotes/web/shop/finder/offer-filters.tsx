@@ -1,10 +1,10 @@
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import { Amount, Choices, FilterCheckbox } from '../../../../web/ui/filters.tsx';
 import { toLevelName } from '../../../../web/ui/levels.ts';
-import { t } from '../../messages/language.ts';
 import { kinds, noFilters, readKind, toFeatureName } from './quotes.ts';
 import { useYears } from './years.ts';
 

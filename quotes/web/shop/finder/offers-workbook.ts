@@ -4,9 +4,10 @@ import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../../../
 import { toShownId } from '../../../../src/plan/id.ts';
 import type { Quote, QuoteItem } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { toLevelName, toVariantLabel } from '../../../../web/ui/levels.ts';
 import { isDrugNote } from '../../../rules/drugs/notes.ts';
-import { countPlans, say, t, toServiceName } from '../../messages/language.ts';
+import { countPlans, say, toServiceName } from '../../messages/language.ts';
 import { listTerms } from '../../ui/service-terms.ts';
 import { describeCoverage, describeDrugList, listDrugTerms, nameOwnDrug } from '../drugs/words.ts';
 import { type Asked, hasNamedCare, listOfferFigures } from '../plan/figures.ts';

@@ -1,11 +1,14 @@
 import { toShownId } from '../../../../src/plan/id.ts';
 import type { Quote, QuoteItem } from '../../../../src/plan/types.ts';
-import { type Query, readPage } from '../../../../web/address/query.ts';
+import type { Query } from '../../../../web/address/query.ts';
+import { type Text, t } from '../../../../web/language.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import { OnDemand } from '../../../../web/ui/on-demand.tsx';
-import { FrozenWhileBusy, Link } from '../../../../web/ui/parts.tsx';
+import { Link } from '../../../../web/ui/parts.tsx';
 import { openSheet, Sheet } from '../../../../web/ui/sheet.tsx';
-import { countPlans, type Text, t } from '../../messages/language.ts';
+import { readPage } from '../../address/page-number.ts';
+import { countPlans } from '../../messages/language.ts';
+import { FrozenWhileBusy } from '../../ui/parts.tsx';
 import { NoPlans } from './no-plans.tsx';
 import { OfferCard } from './offer-card.tsx';
 import { listSorts, noFilters, readSort } from './quotes.ts';

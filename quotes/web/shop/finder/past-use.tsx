@@ -1,5 +1,5 @@
+import { t } from '../../../../web/language.ts';
 import type { ShopperPerson } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
 import { Options } from '../../ui/options.tsx';
 import { pastUseTexts } from './summary.ts';
 

@@ -1,7 +1,7 @@
 /** What changes a price besides the ages. Each question is asked once, and only then about whom. */
 import { useState } from 'preact/hooks';
+import { type Text, t } from '../../../../web/language.ts';
 import { type Flag, relationships } from '../../address/shopper.ts';
-import { type Text, t } from '../../messages/language.ts';
 import type { Draft } from './answers.ts';
 import { relationshipTexts } from './summary.ts';
 

@@ -1,10 +1,11 @@
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
-import { describeLevel } from '../../../../web/ui/levels.ts';
+import { t } from '../../../../web/language.ts';
 import { join } from '../../../rules/sentences.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { Legend } from '../../ui/cost-bar.tsx';
+import { describeLevel } from '../../ui/describe-level.ts';
 import { describePeriod } from '../../ui/period.ts';
 import { concludeIncome } from '../income/conclusion.ts';
 import { OfferCard } from './offer-card.tsx';

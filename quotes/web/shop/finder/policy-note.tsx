@@ -1,9 +1,9 @@
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { Link } from '../../../../web/ui/parts.tsx';
 import type { Split } from '../../../rules/quote/policy.ts';
 import { readPolicy } from '../../address/request.ts';
-import { t } from '../../messages/language.ts';
 import { Note } from '../../ui/note.tsx';
 import { describeQuoted } from '../../ui/policy.ts';
 import { toRequest } from './quotes.ts';

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { OnDemand } from '../../../../web/ui/on-demand.tsx';
 import { OutLink } from '../../../../web/ui/parts.tsx';
 import type { Situation } from '../../../rules/quote/situation.ts';
@@ -9,7 +10,7 @@ import { join } from '../../../rules/sentences.ts';
 import { programNames } from '../../../rules/subsidy/program-names.ts';
 import { pediatricAgeLimit } from '../../../rules/subsidy/programs.ts';
 import { readShopper, type Shopper, type ShopperPerson } from '../../address/shopper.ts';
-import { t, toList } from '../../messages/language.ts';
+import { toList } from '../../messages/language.ts';
 import { toDayName } from '../../ui/deadline.ts';
 import { Note } from '../../ui/note.tsx';
 import { findApplication } from '../enroll/exchanges.ts';

@@ -1,12 +1,12 @@
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
+import { focusContent } from '../../../../web/navigation/focus.ts';
 import { navigate, toHref } from '../../../../web/navigation/location.ts';
 import { OnDemand } from '../../../../web/ui/on-demand.tsx';
 import { Link } from '../../../../web/ui/parts.tsx';
 import { openSheet, Sheet } from '../../../../web/ui/sheet.tsx';
 import { readShopper } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
-import { focusContent } from '../../ui/place.ts';
 import { readKind, toPublicId } from './quotes.ts';
 import { useYears } from './years.ts';
 

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { findNamedServices } from '../../../../src/plan/care/service-words.ts';
-import { say, t, toServiceName } from '../../messages/language.ts';
+import { t } from '../../../../web/language.ts';
+import { say, toServiceName } from '../../messages/language.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { maxServices } from './quotes.ts';
 

@@ -1,10 +1,10 @@
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { isFramed, readVisitor } from '../../../../web/session.ts';
 import { Link } from '../../../../web/ui/parts.tsx';
 import { maySee } from '../../../../web/views.ts';
 import { hasBrokerMark } from '../../broker-mark.ts';
-import { t } from '../../messages/language.ts';
 import { DownloadButton } from '../../ui/download.tsx';
 import { CopyLink } from './copy-link.tsx';
 

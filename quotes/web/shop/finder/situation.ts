@@ -3,13 +3,14 @@
 import { toDollars, toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import type { Quote, QuoteRequest } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import type { Calendar } from '../../../rules/enrollment/calendar.ts';
 import type { Split } from '../../../rules/quote/policy.ts';
 import { type AffordableOffer, findSituation, type Situation } from '../../../rules/quote/situation.ts';
 import { join } from '../../../rules/sentences.ts';
 import { programNames } from '../../../rules/subsidy/program-names.ts';
-import { t, toList } from '../../messages/language.ts';
+import { toList } from '../../messages/language.ts';
 import { describeDeadline } from '../../ui/deadline.ts';
 import { describeCheaperOffer, describeTimeToJoin } from '../../ui/job-plan.ts';
 import { adviseJob, adviseSecond } from '../../ui/policy.ts';

@@ -1,10 +1,11 @@
 import { useState } from 'preact/hooks';
 import { toLongDay } from '../../../../src/lib/days.ts';
+import { t } from '../../../../web/language.ts';
 import { Field } from '../../../../web/ui/field.tsx';
 import type { Day } from '../../../rules/enrollment/days.ts';
 import type { Dates } from '../../../rules/enrollment/quote-calendar.ts';
 import { readDay } from '../../address/shopper.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 
 /** Shows when coverage starts, and asks for the last day of other coverage, which moves that start. */
 export function StartFields(props: {

@@ -1,7 +1,7 @@
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { Band } from '../../../../web/ui/band.tsx';
 import { useTitle } from '../../../../web/ui/parts.tsx';
-import { t } from '../../messages/language.ts';
 import { CostBar } from '../../ui/cost-bar.tsx';
 import { HouseholdForm } from './household-form.tsx';
 

@@ -3,9 +3,10 @@
 import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { type Text, t } from '../../../../web/language.ts';
 import { careYearLabels } from '../../../rules/care/care-years.ts';
 import { type Flag, hasCare, readShopper, type Shopper, type ShopperPerson } from '../../address/shopper.ts';
-import { listAges, type Text, t } from '../../messages/language.ts';
+import { listAges } from '../../messages/language.ts';
 import { toDayName } from '../../ui/deadline.ts';
 import { readKind } from './quotes.ts';
 import { toFirstDay } from './start-date.ts';

@@ -1,5 +1,6 @@
 import type { Quote, QuoteItem } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { Link } from '../../../../web/ui/parts.tsx';
 import {
   type Calendar,
@@ -11,7 +12,6 @@ import { type Day, toYear } from '../../../rules/enrollment/days.ts';
 import { hasDeductible } from '../../../rules/quote/has-deductible.ts';
 import { join } from '../../../rules/sentences.ts';
 import { toLaterIncome } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
 import { describeChance, toDayName } from '../../ui/deadline.ts';
 import { Note } from '../../ui/note.tsx';
 import { useYears } from './years.ts';

@@ -1,5 +1,5 @@
+import { t } from '../../../../web/language.ts';
 import type { ShopperPerson } from '../../address/shopper.ts';
-import { t } from '../../messages/language.ts';
 
 /** Asks why adults get no Medicaid, because one reason also costs the tax credit. It never asks for an immigration status. */
 export function WhyNotEligible(props: {

@@ -1,6 +1,6 @@
 import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
+import { t } from '../../../../web/language.ts';
 import { workIncome } from '../../../rules/subsidy/work-requirement.ts';
-import { t } from '../../messages/language.ts';
 import { Note } from '../../ui/note.tsx';
 
 export const describeExemptions = (): string =>

@@ -4,9 +4,9 @@ import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import { roundToTen } from '../../../../src/plan/money.ts';
 import type { AssumptionCode, AssumptionValues } from '../../../../src/plan/rating/note-codes.ts';
 import type { Note, Quote } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import { findRepayment } from '../../../rules/subsidy/repayment.ts';
-import { t } from '../../messages/language.ts';
 
 export interface IncomeConclusion extends Headline {
   /** The note in the quote's `assumptions` that this headline and `IncomeNote` replace. */

@@ -1,6 +1,6 @@
 import type { Quote } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { OutLink } from '../../../../web/ui/parts.tsx';
-import { t } from '../../messages/language.ts';
 import { Note } from '../../ui/note.tsx';
 import { findApplication } from '../enroll/exchanges.ts';
 

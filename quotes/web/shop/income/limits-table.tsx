@@ -1,5 +1,5 @@
 import type { PlanByIncome } from '../../../../src/plan/types.ts';
-import { t } from '../../messages/language.ts';
+import { t } from '../../../../web/language.ts';
 import { describeIncomes, describePrices, describeRange } from './range-words.ts';
 
 export function LimitsTable({

@@ -2,9 +2,10 @@
 
 import { toDollars, toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import type { IncomeRange, PlanByIncome, Quote } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import { programNames } from '../../../rules/subsidy/program-names.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { concludeIncome, warnOfRepayment } from './conclusion.ts';
 import { isReduced, isSilver, nameRange } from './range-words.ts';
 

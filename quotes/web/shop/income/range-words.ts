@@ -3,9 +3,10 @@
 import { toDollars, toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import { toMetal } from '../../../../src/plan/kind.ts';
 import type { IncomeRange, PlanByIncome } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { toVariantLabel } from '../../../../web/ui/levels.ts';
 import { programLabels } from '../../../rules/subsidy/program-names.ts';
-import { listAges, t } from '../../messages/language.ts';
+import { listAges } from '../../messages/language.ts';
 import { toRoughly } from './conclusion.ts';
 
 export const isSilver = ({ metalLevel = '' }: PlanByIncome): boolean => toMetal(metalLevel) === 'silver';

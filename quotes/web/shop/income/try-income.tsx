@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'preact/hooks';
 import { toDollars, toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import type { PlanByIncome } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { Amounts } from '../../../../web/ui/band.tsx';
-import { t } from '../../messages/language.ts';
 import { IncomeChart } from './chart.tsx';
 import { describeNoPrice, describeRange } from './range-words.ts';
 import { listStops, moveTo } from './stops.ts';

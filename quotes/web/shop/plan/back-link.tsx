@@ -1,7 +1,7 @@
 import type { ComponentProps } from 'preact';
 import type { Changes } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { Link, Loaded } from '../../../../web/ui/parts.tsx';
-import { t } from '../../messages/language.ts';
 
 /** The link in a view's header that leads back to the list. */
 export const BackLink = ({ to = { plan: '', view: '' } }: { readonly to?: Changes }) => (

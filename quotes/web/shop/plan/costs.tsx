@@ -1,9 +1,10 @@
 import type { Plan } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
+import { t } from '../../../../web/language.ts';
 import { isMinor } from '../../../rules/expected/notes.ts';
 import { toYearCosts } from '../../../rules/expected/year-costs.ts';
 import { hasDeductible } from '../../../rules/quote/has-deductible.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { Axis, BarKey, CostBar, toScale } from '../../ui/cost-bar.tsx';
 import { type Figure, Figures } from '../../ui/figures.tsx';
 import { titleCosts } from '../../ui/period.ts';

@@ -1,6 +1,6 @@
 import type { QuoteItem } from '../../../../src/plan/types.ts';
+import { type Text, t } from '../../../../web/language.ts';
 import { OutLink } from '../../../../web/ui/parts.tsx';
-import { type Text, t } from '../../messages/language.ts';
 
 const documentNames = {
   sbc: 'Summary of Benefits and Coverage (SBC)',

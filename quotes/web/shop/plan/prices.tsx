@@ -1,7 +1,8 @@
 import { findOutside, isImportant, listServices, type Service } from '../../../../src/plan/care/benefits.ts';
 import type { Plan } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { Breakable } from '../../../../web/ui/parts.tsx';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { GlossaryButton, Term, toPriceTerm } from '../../ui/glossary.tsx';
 import { listTerms } from '../../ui/service-terms.ts';
 

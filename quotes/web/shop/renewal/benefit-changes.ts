@@ -3,8 +3,9 @@ import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import { isYes } from '../../../../src/plan/kind.ts';
 import type { ChangeLine } from '../../../../src/plan/rates/describe.ts';
 import type { Plan } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { toLevelName } from '../../../../web/ui/levels.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { listTerms } from '../../ui/service-terms.ts';
 
 /** A plan, with what its quote says about an HSA. The law can overrule the plan's attribute. */

@@ -1,9 +1,10 @@
 import { findKind } from '../../../../src/plan/kind.ts';
 import { useLoaded } from '../../../../web/api.ts';
+import { t } from '../../../../web/language.ts';
 import { Changed, Loaded } from '../../../../web/ui/parts.tsx';
 import { isDrugNote } from '../../../rules/drugs/notes.ts';
 import type { RenewalQuote } from '../../../rules/renewal/conclusion.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { Figures } from '../../ui/figures.tsx';
 import { ExplainedMetal } from '../../ui/glossary.tsx';
 import { readShopperPlan } from '../finder/quotes.ts';

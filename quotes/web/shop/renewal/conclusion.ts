@@ -3,14 +3,15 @@
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import { toMetal } from '../../../../src/plan/kind.ts';
 import type { Renewal } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
-import { describeLevel } from '../../../../web/ui/levels.ts';
 import { isClosed } from '../../../rules/enrollment/calendar.ts';
 import { toYear } from '../../../rules/enrollment/days.ts';
 import { join } from '../../../rules/sentences.ts';
-import { say, t } from '../../messages/language.ts';
+import { say } from '../../messages/language.ts';
 import { describePremium, describeSaving, describeStaying, urgeToApply } from '../../ui/advice.ts';
 import { describeChance } from '../../ui/deadline.ts';
+import { describeLevel } from '../../ui/describe-level.ts';
 import { describeTotal } from '../../ui/period.ts';
 import { keepPlain } from '../../ui/plain-name.ts';
 import type { Renewing } from './renewing.ts';

@@ -1,8 +1,8 @@
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import { fromCents, toCents } from '../../../../src/plan/money.ts';
 import type { Renewal } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import { toPremium } from '../../../../web/ui/parts.tsx';
-import { t } from '../../messages/language.ts';
 import type { Figure } from '../../ui/figures.tsx';
 import { describePeriod } from '../../ui/period.ts';
 

@@ -1,13 +1,13 @@
 /** The next step for somebody who keeps their plan, and so need not enroll. */
 
 import type { QuoteItem, Renewal } from '../../../../src/plan/types.ts';
+import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
 import type { Calendar } from '../../../rules/enrollment/calendar.ts';
 import { toYear } from '../../../rules/enrollment/days.ts';
 import type { DoingNothing } from '../../../rules/renewal/doing-nothing.ts';
 import { losesPlan } from '../../../rules/renewal/switching.ts';
 import { join } from '../../../rules/sentences.ts';
-import { t } from '../../messages/language.ts';
 import { describeOldCredit, urgeToApply } from '../../ui/advice.ts';
 
 export interface Keeping extends Headline {

@@ -1,4 +1,4 @@
-import { t } from '../../messages/language.ts';
+import { t } from '../../../../web/language.ts';
 
 /** The address of each plan's Summary of Benefits and Coverage, written out for paper. */
 export function SbcLinks(props: {

@@ -1,0 +1,1 @@
+export { App, prepareApp } from '../../web/app.tsx';
