@@ -57,7 +57,7 @@ test.each(Object.entries(oldestBrowsers))(
   async (browser, version) => {
     const parts = [...newestSelector.matchAll(/:([\w-]+)/g)].map(([, name]) => data.css.selectors[name]);
     expect(Math.max(...parts.map((part) => findFirstVersion(part, browser)))).toBe(version);
-    for (const path of ['index.html', '../quotes/docs/site/finder.md'])
+    for (const path of ['../add-on/web/index.html', import.meta.resolve('#add-on/web/index.html')])
       expect((await read(path)).toLowerCase()).toContain(`${browser} ${version}`);
   },
 );

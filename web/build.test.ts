@@ -1,18 +1,7 @@
 import { expect, test } from 'bun:test';
-import { gzipSync } from 'node:zlib';
-import { withChunks } from '../src/lib/module-preloads.ts';
 import { findServices } from '../src/plan/care/benefits.ts';
 import { toPrice } from '../src/plan/care/cost-sharing.ts';
 import type { Plan } from '../src/plan/types.ts';
-import { build } from './build.ts';
-
-test('the files that browsers load at once are few and small', async () => {
-  const files = await build();
-  const first = ['style.css', ...withChunks(files, ['main.js'])];
-  expect(first.length).toBe(3);
-  expect(gzipSync(files['prefetch.js']).length).toBeLessThan(3_000);
-  expect(gzipSync(first.map((name) => files[name]).join('')).length).toBeLessThan(75_000);
-});
 
 test('finds services of both kinds by the beginnings of words', () => {
   const plan = {

@@ -1,10 +1,10 @@
-import { afterAll, expect, test } from 'bun:test';
+import { afterAll, beforeAll, expect, test } from 'bun:test';
 import sample from '../../examples/plan.json' with { type: 'json' };
 import seedQueries from '../../examples/seed-queries.json' with { type: 'json' };
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';
-import { openFromQuotes, signIn } from './page.ts';
+import { signIn } from './page.ts';
 
 // A new user's walk through the console. Each test continues on the page of the previous one.
 
@@ -24,6 +24,11 @@ const readCopay = async () => (await read()).linkedPlanServices[1].planserviceCo
 const browser = await startBrowser();
 const page = await browser.context.newPage();
 page.setDefaultTimeout(60_000);
+beforeAll(async () => {
+  await page.goto(`${api}/explore`);
+  await signIn(page, org);
+  await page.getByRole('heading', { level: 1, name: 'Plans', exact: true }).waitFor();
+});
 afterAll(async () => {
   await browser.close();
   await ask('DELETE', { 'if-match': '*' });
@@ -36,18 +41,6 @@ const follow = (name: string) => page.getByRole('link', { name, exact: true }).c
 const see = (words: string | RegExp) => page.getByText(words).first().waitFor();
 const replace = async (from: string, to: string) => json.fill((await json.inputValue()).replace(from, to));
 const insuranceWords = /shopper|credit|quote/i;
-
-test('staff land on Plans, and can still start a quote', async () => {
-  await page.goto(`${api}/explore`);
-  await signIn(page, org);
-  await page.getByRole('heading', { level: 1, name: 'Plans', exact: true }).waitFor();
-  await openFromQuotes(page, 'Find plans');
-  await page.reload();
-  await page
-    .getByLabel(/income/i)
-    .first()
-    .waitFor();
-});
 
 test("a pasted plan shows the API's errors at their places, and then opens as its tree", async () => {
   await follow('Plans');

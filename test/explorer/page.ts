@@ -1,9 +1,6 @@
-import { expect } from 'bun:test';
 import type { Locator, Page } from 'playwright-core';
 import { writeExamples } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
-import { makeFolder } from '../support/at-end.ts';
-import { readEnd } from '../support/command.ts';
 import { api, instance, token } from '../support/planbase.ts';
 
 /** Starts a browser, for an organization that has only the plans of `examples/`. */
@@ -49,12 +46,6 @@ export async function signOut(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Sign out' }).click();
 }
 
-/** Opens one of the views that the menu has under Quotes. */
-export async function openFromQuotes(page: Page, name: string): Promise<void> {
-  await page.getByRole('banner').getByText('Quotes', { exact: true }).click();
-  await page.getByRole('banner').getByRole('link', { name }).click();
-}
-
 /** Presses Tab until a control has the focus, and returns how often. */
 export async function tabTo(page: Page, control: Locator): Promise<number> {
   for (let presses = 0; presses < 80; presses++) {
@@ -64,12 +55,9 @@ export async function tabTo(page: Page, control: Locator): Promise<number> {
   throw new Error(`Tab does not reach ${control}`);
 }
 
-/** Runs `planbase publish`, and fails unless it succeeds. */
-export async function publish(...args: string[]): Promise<void> {
-  const child = Bun.spawn([process.execPath, 'cli/main.ts', 'publish', ...args], {
-    env: { ...process.env, DEV_CALLED_IN: makeFolder() },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  const { code, errors } = await readEnd(child);
-  expect(code, errors).toBe(0);
-}
+/** Returns a file to choose in a picker. It takes each character of the text for one byte. */
+export const toFile = (name: string, text: string) => ({
+  name,
+  mimeType: 'text/csv',
+  buffer: Buffer.from(text, 'latin1'),
+});

@@ -2,6 +2,7 @@ import { afterAll, expect, test } from 'bun:test';
 import { convertCatalog } from '../../files/plans/catalog/catalog.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { api, token } from '../support/planbase.ts';
 
 // One user imports a sheet and corrects a price, and a colleague imports the next month's sheet. Each of these tests
@@ -95,16 +96,16 @@ test('Files waits for the answer to the same question as the command', async () 
 
 test('a clean sheet without rates has nothing to check, and Files says once that quotes omit its plans', async () => {
   await page.getByRole('heading', { name: 'Nothing to check' }).waitFor();
-  expect(await page.getByText('no rates').allTextContents()).toEqual([
-    '30 plans have no rates, so quotes omit them.',
-  ]);
+  expect(await page.getByText('no rates').allTextContents()).toEqual(
+    hasQuotes ? ['30 plans have no rates, so quotes omit them.'] : [],
+  );
   await button('Apply to 30 plans').click();
   await heading('30 plans saved');
 });
 
 test('the editor takes a price in the words of a sheet, and downloads a plan with a plain copay as one row', async () => {
   await page.getByRole('link', { name: 'Alder 2 (A2)' }).click();
-  await page.getByText('The plan has no rates, so quotes omit it.').waitFor();
+  if (hasQuotes) await page.getByText('The plan has no rates, so quotes omit it.').waitFor();
   await page.getByRole('heading', { name: 'Nothing to check' }).waitFor();
   const { reviews } = await convertCatalog(await download('Download (.xlsx)'));
   expect(reviews).toMatchObject([{ rowCount: 1, firstId: `${org}:A2:2027` }]);

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { showPrice } from '../../web/admin/sheet/price-cell.ts';
 import { storedPrices, typedPrices } from '../../web/admin/sheet/typed-prices.fixture.ts';
 import { expectGoodView } from '../support/good-view.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { seed } from '../support/seed.ts';
 import { openDesk, press } from './editor-desk.ts';
 
@@ -36,7 +37,9 @@ test('a new amount leaves an unknown deductible term unknown, until it is chosen
   const before = await read('A1');
   await openPlan('A1');
   await cell.fill('$55');
-  await page.getByText('Deductible not stated, so quotes cannot use this price.').waitFor();
+  await page
+    .getByText(`Deductible not stated${hasQuotes ? ', so quotes cannot use this price' : ''}.`)
+    .waitFor();
   await expectGoodView(page);
   await save();
   expect(await read('A1')).toEqual(withPrice(before, { copay: 55, text: '$55 copay' }));

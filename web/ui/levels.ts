@@ -1,4 +1,5 @@
 import { variantLabels } from '../../src/plan/id.ts';
+import type { QuoteItem } from '../../src/plan/types.ts';
 import { type Text, t } from '../language.ts';
 
 const levelNames = {
@@ -22,4 +23,11 @@ export function toLevelName(level: string): string {
 export function toVariantLabel(variant = '01'): string | undefined {
   const found = Object.entries(variantLabels).find(([name]) => name === variant);
   return found === undefined || variant === '01' ? undefined : t(found[1]);
+}
+
+/** The Marketplace, too, calls an expanded bronze plan Bronze. */
+export function describeLevel({ metalLevel, variant }: Pick<QuoteItem, 'metalLevel' | 'variant'>): string {
+  const level = metalLevel && toLevelName(metalLevel.replace(/^Expanded /, ''));
+  const label = toVariantLabel(variant);
+  return [label?.startsWith(level ?? '') ? undefined : level, label].filter(Boolean).join(', ');
 }

@@ -85,7 +85,7 @@ export async function makePage(
   const scriptsPath = `page/${await toFolderName(files)}`;
   const scripts = Object.fromEntries(files.map(([name, bytes]) => [name, bytes.toString()]));
   const entries = ['main.js', ...Object.keys(scripts).filter((name) => name.startsWith('published-'))];
-  const template = await readFile(join(root, 'web/index.html'), 'utf8');
+  const template = await readFile(join(root, 'quotes/add-on/web/index.html'), 'utf8');
   const html = withPreloads(
     template.replace('</title>', `</title>\n${toPrefetch(contents)}`),
     scripts,

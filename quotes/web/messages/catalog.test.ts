@@ -79,7 +79,7 @@ test('a third language is one catalog and one line, and only its readers load it
     expect(listOffered()).toEqual(expect.arrayContaining(['English', 'Español']));
     expect(listOffered()).not.toContain('Pseudo');
     expect([
-      page.t('Close'),
+      page.say.text('Close'),
       page.countPlans(2),
       page.toServiceName('ambulance'),
       page.say.price({ coinsurance: 0.2 }),

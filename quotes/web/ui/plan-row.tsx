@@ -4,6 +4,7 @@ import { toShownId } from '../../../src/plan/id.ts';
 import type { QuoteItem } from '../../../src/plan/types.ts';
 import { t } from '../../../web/language.ts';
 import { Amounts } from '../../../web/ui/band.tsx';
+import { describeLevel } from '../../../web/ui/levels.ts';
 import { toPremium } from '../../../web/ui/parts.tsx';
 import { lacksSpecialtyDrug, toWholeWorstCase } from '../../rules/drugs/notes.ts';
 import { roundEstimate } from '../../rules/expected/notes.ts';
@@ -11,7 +12,6 @@ import { toYearCosts } from '../../rules/expected/year-costs.ts';
 import { splitName } from '../../rules/plan-name.ts';
 import { say } from '../messages/language.ts';
 import { CostBar } from './cost-bar.tsx';
-import { describeLevel } from './describe-level.ts';
 import { Term, toMetalTerm, toPlanTypeTerm } from './glossary.tsx';
 import { describeTotal } from './period.ts';
 

@@ -43,7 +43,7 @@ export interface DocumentationOptions {
 
 const contractYaml = new URL('../../../openapi.yaml', import.meta.url);
 const contractJson = new URL('../generated/openapi.json', import.meta.url);
-const explorerHtml = new URL('../../../web/index.html', import.meta.url);
+const explorerHtml = new URL(import.meta.resolve('#add-on/web/index.html'));
 
 /** Static files: the URL path, the module to read, the media type, and for a page, its Content-Security-Policy. */
 const files: readonly (readonly [path: string, module: string, mediaType: string, policy?: string])[] = [

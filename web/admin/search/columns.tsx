@@ -1,7 +1,6 @@
 /** The columns of Plans that follow a plan's name. */
 
 import type { ComponentChildren } from 'preact';
-import { describeLevel } from '../../../quotes/web/ui/describe-level.ts';
 import { findServices, listServices, type Service } from '../../../src/plan/care/benefits.ts';
 import { toMoney, toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { nameIssuer } from '../../../src/plan/id.ts';
@@ -10,6 +9,7 @@ import { toShownValue } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import type { PlanSummary } from '../../api.ts';
+import { describeLevel } from '../../ui/levels.ts';
 import { showAmount, toTime } from '../../ui/parts.tsx';
 import type { Look } from '../console/field-looks.ts';
 import { findLowestRate, toListedId, toShortTime, toWriteTime } from './figures.ts';

@@ -4,8 +4,8 @@ import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import type { Quote, QuoteItem } from '../../../../src/plan/types.ts';
 import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
+import { describeLevel } from '../../../../web/ui/levels.ts';
 import { toYearCosts } from '../../../rules/expected/year-costs.ts';
-import { describeLevel } from '../../ui/describe-level.ts';
 import { describeTotal } from '../../ui/period.ts';
 
 /** From this difference in the worst case, a plan protects "a lot more". */

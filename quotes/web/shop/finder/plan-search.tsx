@@ -5,13 +5,13 @@ import type { Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
 import { useLoaded } from '../../../../web/api.ts';
 import { t } from '../../../../web/language.ts';
+import { describeLevel } from '../../../../web/ui/levels.ts';
 import { Failure } from '../../../../web/ui/parts.tsx';
 import { Slow } from '../../../../web/ui/slow.tsx';
 import { splitName } from '../../../rules/plan-name.ts';
 import { type NamedPlan, searchByName } from '../../../rules/renewal/name-search.ts';
 import { findPlaces } from '../../find-places.ts';
 import { countPlans } from '../../messages/language.ts';
-import { describeLevel } from '../../ui/describe-level.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { postQuote, toRequest } from './quotes.ts';
 

@@ -1,12 +1,12 @@
 /** What a renewing shopper should know after looking at the plans. */
 import { toDollars } from '../../../../src/plan/care/cost-sharing.ts';
 import { t } from '../../../../web/language.ts';
+import { describeLevel } from '../../../../web/ui/levels.ts';
 import type { Change } from '../../../rules/renewal/conclusion.ts';
 import { losesPlan } from '../../../rules/renewal/switching.ts';
 import { say } from '../../messages/language.ts';
 import { describeLoss, describeSaving } from '../../ui/advice.ts';
 import { toDayName } from '../../ui/deadline.ts';
-import { describeLevel } from '../../ui/describe-level.ts';
 import { describeTotal } from '../../ui/period.ts';
 import { listDrugChanges } from '../drugs/words.ts';
 import type { Renewing } from './renewing.ts';
