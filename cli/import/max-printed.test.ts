@@ -13,7 +13,7 @@ test('a job prints the findings and failures that a screen leaves to a file', as
   const input = join(folder, 'plans.ndjson');
   await Bun.write(input, [...plans, {}, {}, {}, {}].map((plan) => JSON.stringify(plan)).join('\n'));
   const { stderr } = Bun.spawnSync(
-    [process.execPath, 'cli/main.ts', 'publish', join(folder, 'site'), input],
+    [process.execPath, 'cli/main.ts', 'import', input, '--out', join(folder, 'out.ndjson')],
     {
       env: { ...process.env, PLANBASE_FINDINGS: 'print' },
     },

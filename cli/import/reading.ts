@@ -1,10 +1,10 @@
 /** What `import` and `publish` share: which files to read, and how. */
 
 import { existsSync, statSync } from 'node:fs';
-import { readCmsFiles } from '#add-on/cms-files.ts';
 import type { StepOptions } from '../../files/plans/steps.ts';
 import type { Options, Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { hasQuotes } from '../../src/lib/has-quotes.ts';
 import { sayNeedsQuotes } from '../../src/lib/not-installed.ts';
 import { encodingOption, readEncoding } from '../encoding.ts';
 import { userPath } from '../user-path.ts';
@@ -35,8 +35,7 @@ const optionsOfQuotes = ['year', 'extract', 'list-outliers'] as const;
 
 export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 'signal'> {
   const ofQuotes = optionsOfQuotes.find((option) => values[option]);
-  if (ofQuotes !== undefined && readCmsFiles === undefined)
-    throw new ExplainedError(sayNeedsQuotes(`--${ofQuotes}`));
+  if (ofQuotes !== undefined && !hasQuotes) throw new ExplainedError(sayNeedsQuotes(`--${ofQuotes}`));
   if (values.extract && values['whole-market'])
     throw new ExplainedError('Give --extract or --whole-market, not both.');
   if (values.year !== undefined && !/^20\d\d$/.test(values.year))

@@ -4,10 +4,10 @@ import { makeFolder } from '../../test/support/at-end.ts';
 import { toReading } from './reading.ts';
 import { Report } from './report.ts';
 
-async function print(outliers, values) {
+async function print(outliers, options) {
   const said = [];
   const bar = { say: (line) => said.push(line) };
-  const report = new Report(join(makeFolder(), 'unreadable.ndjson'), bar, true, toReading(values));
+  const report = new Report(join(makeFolder(), 'unreadable.ndjson'), bar, true, options);
   await Array.fromAsync(report.watch([{ kind: 'note', text: 'A note.', outliers }]));
   expect(report.hasFaults).toBe(false);
   return said;
@@ -16,7 +16,7 @@ async function print(outliers, values) {
 test("a note's outliers are listed only with --list-outliers", async () => {
   expect(await print([], {})).toEqual(['A note.']);
   expect(await print(['a', 'b'], {})).toEqual(['A note. For their names, add --list-outliers.']);
-  expect(await print(['a', 'b'], { 'list-outliers': true })).toEqual(['A note.', '  a', '  b']);
+  expect(await print(['a', 'b'], { listOutliers: true })).toEqual(['A note.', '  a', '  b']);
 });
 
 test("a plan's variants are held up as one plan, unless one of them is written", async () => {

@@ -78,6 +78,7 @@ export async function findContent(
 export async function refuseDrugFiles(files: readonly NamedFile[]): Promise<void> {
   const name = await findContent(files, isAboutDrugs);
   if (name === undefined) return;
+  // A browser cannot look for the folder of quotes, but they always bring this reader.
   const advice = readCmsFiles
     ? 'Import it with the command planbase import.'
     : sayNeedsQuotes('An import of drugs');

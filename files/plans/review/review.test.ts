@@ -1,63 +1,20 @@
 import { describe, expect, test } from 'bun:test';
 import { writeLine } from '../../../src/plan/rates/describe.ts';
-import { makePlan } from '../../../src/plan/rates/make.ts';
-import { byAge, makeVariants } from '../../checks/variants.fixture.ts';
-import { openJson } from '../json/open-json.ts';
 import { openFiles } from '../layouts.ts';
 import { MemoryStore } from '../store.fixture.ts';
-import { reviewFiles } from './review.ts';
-
-const toId = (variant, number = 1) => `11111TX000000${number}-${variant}`;
-
-/** The variants of a silver plan, as a table would have created them. */
-const makeSilver = (number, rate = 400) =>
-  makeVariants(undefined, { number, org: 'a' }).map(({ objectId, planName, planCostShares, benefits }) => ({
-    ...makePlan('a', {
-      id: objectId.split(':')[1],
-      planYear: 2026,
-      planType: 'HMO',
-      validFrom: '2026-01-01',
-      texts: { planName, state: 'TX', metalLevel: 'Silver' },
-      amounts: { deductible: planCostShares.deductible, outOfPocketLimit: planCostShares.outOfPocketLimit },
-      otherTiers: [],
-      documents: {},
-      attributes: {},
-      benefits: benefits.map(({ _org, objectId, objectType, ...benefit }) => benefit),
-    }),
-    ehbShare: 1,
-    premiums: [{ ratingArea: 1, counties: ['48201'], prices: byAge(rate) }],
-  }));
+import {
+  benchmarkPlans,
+  completes,
+  makeSilver,
+  openMarket,
+  openStore,
+  reason,
+  review,
+  toId,
+} from './review.fixture.ts';
 
 /** Returns the revision that `openStore` gives a variant of its first plan. */
 const toRevision = (variant) => 1e15 + 1 + Number(variant);
-
-const reason = 'Imported plans.txt';
-
-function openStore(plans = makeSilver(1)) {
-  const store = new MemoryStore();
-  for (const plan of plans) store.write(plan.objectId, plan);
-  return store;
-}
-
-async function review(store, text, { completes = [], ...rules } = {}) {
-  const file = new File([text], 'plans.txt');
-  const findFault = async (plan) => (plan.objectId ? undefined : { detail: 'It has no objectId.' });
-  const findSupplies = async ({ objectId }) => ({
-    stored: (await store.open().readCurrent(objectId))?.plan,
-    org: 'a',
-  });
-  const files =
-    typeof text !== 'string' ? text : ((await openFiles([file])) ?? openJson(file, findFault, findSupplies));
-  return await reviewFiles(files, {
-    org: 'a',
-    scope: 'listed',
-    isConfirmed: false,
-    stored: store.open(),
-    rules: { subject: 'me', overwrites: false, removesMissing: false, reason, ...rules },
-    completes,
-    onProgress() {},
-  });
-}
 
 async function apply(store, text, rules) {
   const found = await review(store, text, rules);
@@ -285,30 +242,13 @@ describe('JSON', () => {
 });
 
 describe('markets', () => {
-  const completes = [{ state: 'TX', planYear: 2026 }];
-  const objectIds = [1, 2].map((number) => `a:${toId('01', number)}:2026`);
-  const benchmarkPlans = [{ kind: 'silver', counties: ['48201'], objectIds }];
-  const openMarket = () => openStore([...makeSilver(1), ...makeSilver(2, 500)]);
-
-  test('a new cheapest plan lowers the benchmark', async () => {
-    const store = openMarket();
-    store.markets['TX 2026'] = { benchmarkPlans };
-    const { credits, undeclared } = await review(store, JSON.stringify(makeSilver(3, 300)));
-    expect(credits.lines).toEqual([
-      expect.stringMatching(/^This lowers the benchmark .* from \$639 to \$511\.20 /),
-    ]);
-    expect(undeclared).toEqual([]);
-  });
-
   test('a year is declared complete with the stored plans and those of the file', async () => {
     const file = JSON.stringify(makeSilver(2, 500));
-    expect((await review(openStore(), file)).undeclared).toMatchObject(completes);
     for (const found of [
       await review(openStore(), file, { completes }),
       await review(openMarket(), undefined, { completes }),
     ]) {
       expect(found.declarations).toMatchObject([{ body: { benchmarkPlans } }]);
-      expect(found.credits.lines).toEqual([expect.stringMatching(/^This sets a benchmark .* \$639 /)]);
     }
   });
 
