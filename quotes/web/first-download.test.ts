@@ -15,7 +15,7 @@ test('the files that browsers load at once are few and small', async () => {
 test.each(Object.entries(oldestBrowsers))(
   'the manual of the finder names %s %p',
   async (browser, version) => {
-    const manual = await Bun.file(new URL('../docs/site/finder.md', import.meta.url)).text();
+    const manual = await Bun.file('quotes/docs/site/finder.md').text();
     expect(manual.toLowerCase()).toContain(`${browser} ${version}`);
   },
 );
