@@ -1,7 +1,7 @@
 import { expect, spyOn, test } from 'bun:test';
-import { convert, sheet } from '../../cli/import/convert.fixture.ts';
-import { drugList, rxTerms } from '../../files/plans/other-files.fixture.ts';
-import * as addOn from './drug-files.ts';
+import { convert, sheet } from '../../../cli/import/convert.fixture.ts';
+import { drugList, rxTerms } from '../../../files/plans/other-files.fixture.ts';
+import * as addOn from '../../add-on/drug-files.ts';
 
 test.each([
   ['plans.csv', sheet, { calls: 0, code: 0 }],
