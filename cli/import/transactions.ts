@@ -100,9 +100,11 @@ export class Transactions {
     const due = units.filter(
       (unit) => listWritten(unit.steps).length > 0 && !(this.isDryRun && unit.followsDeletion),
     );
-    // Without a comparison, a line with a revision is taken to mean a stored plan, so that it revives no deleted one.
+    // A replacement without a comparison takes a line with a revision to mean a stored plan, so that it revives no
+    // deleted one.
     const answers: Answers = new Map();
-    for (const unit of this.#access.isReadable ? [] : due)
+    const replacesBlindly = this.#access.replace && !this.#access.isReadable;
+    for (const unit of replacesBlindly ? due : [])
       for (const {
         decision: { kind, objectId },
         json,
@@ -201,8 +203,12 @@ function withAnswer(step: Step, answer: Answer | undefined, access: Access): Don
   return { ...step, refusal: { problem } };
 }
 
+const tooLargeForTransaction =
+  'The plan is too large for a transaction, which takes 2 MiB unless a proxy allows less. If BODY_BYTES allows the plan, send it to POST /v1/imports.';
+
 /** Returns the problem of one write, with pointers into its plan. */
-function toProblem(faults: readonly Fault[], { problem }: Answer): Problem {
+function toProblem(faults: readonly Fault[], { problem, isTooLarge }: Answer): Problem {
+  if (isTooLarge) return { ...problem, status: 413, detail: tooLargeForTransaction };
   const errors = faults.flatMap(({ error, owner }) =>
     error?.pointer.startsWith('/plan/')
       ? { ...error, pointer: error.pointer.slice('/plan'.length), ...(owner && { owner }) }

@@ -238,6 +238,21 @@ test('with a token that may only write, a line with a revision is an edit, and r
   expect(await run(toLines(brief('a')), '--replace')).toMatchObject(saying(1, 'stays PPO'));
 });
 
+test("a token that may only write loads another store's export, and repeats that", async () => {
+  importer.scope = 'plans:write';
+  const text = toLines({ revision: 1_511_222_400_000_000, plan: brief('a') });
+  expect(await run(text)).toMatchObject(saying(0, '1 created'));
+  expect(await run(text)).toMatchObject(saying(0, '1 unchanged'));
+});
+
+test('a plan that no transaction can take fails alone, and the message says where to send it', async () => {
+  importer.gateway = (request, forward, body) =>
+    isCommit(request) && body.includes('Huge') ? new Response('Too large', { status: 413 }) : forward();
+  const result = await run(toLines(brief('a', { planName: 'Huge' }), brief('b')));
+  expect(result).toMatchObject(saying(1, 'send it to POST /v1/imports'));
+  expect(listIds()).toEqual(['b']);
+});
+
 test('an import waits out an outage during its reads', async () => {
   await run(toLines(brief('a')));
   const failed = new Set();
