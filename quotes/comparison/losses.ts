@@ -7,7 +7,7 @@ import { count } from '../../src/lib/count.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { toShownId } from '../../src/plan/id.ts';
 import { counties as allCounties } from '../../src/plan/places/counties.ts';
-import { nameCounties } from '../../src/plan/rating/source.ts';
+import { nameCounties } from '../rules/rating/source.ts';
 import { describeMove, describeTerm, nameFields } from './describe.ts';
 import { isQuoted, sumTallies, type Tallies } from './fields.ts';
 import { essentials, type Measures } from './market-change.ts';

@@ -3,10 +3,10 @@
  */
 
 import { highCopays } from '../../files/checks/check-amounts.ts';
-import { findLimits } from '../../src/plan/care/care-cost.ts';
 import { listSoldCounties } from '../../src/plan/rates/stated-rates.ts';
 import type { BenefitTerms, PlanCard } from '../../src/plan/rating/rate-card.ts';
 import type { QuotePerson } from '../../src/plan/types.ts';
+import { findLimits } from '../rules/care/care-cost.ts';
 import { noDrugData } from '../rules/drugs/household-drugs.ts';
 import { HouseholdCosts } from '../rules/quote/household-costs.ts';
 import type { Evidence } from './evidence.ts';

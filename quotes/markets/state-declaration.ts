@@ -4,9 +4,9 @@ import {
   listStatewidePlans,
   type ToMarket,
 } from '../../src/plan/rating/declaration.ts';
-import { confirmSource } from '../../src/plan/rating/fingerprint.ts';
 import type { PlanCard } from '../../src/plan/rating/rate-card.ts';
 import { type MarketName, readDeclaration } from '../../src/store/markets.ts';
+import { confirmSource } from '../rules/rating/fingerprint.ts';
 import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';
 import { readPlans } from './find-plans.ts';

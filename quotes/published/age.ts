@@ -1,5 +1,5 @@
 /** Tells whether anybody still keeps a published site current. */
-import { isYearOver } from '../../src/plan/rating/source.ts';
+import { isYearOver } from '../rules/rating/source.ts';
 import type { PublishedMarkets } from './markets.ts';
 
 export interface Age {

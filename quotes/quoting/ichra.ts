@@ -2,12 +2,12 @@ import { Failure } from '../../src/lib/failure.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { type County, toCounties } from '../../src/plan/places/counties.ts';
 import type { Person } from '../../src/plan/rating/household.ts';
-import { findSource } from '../../src/plan/rating/source.ts';
 import type { GroupEmployee, GroupQuote, GroupQuoteRequest, Note, PlanSource } from '../../src/plan/types.ts';
 import { locate } from '../places/locate.ts';
 import { findIchraFault, toFamily } from '../rules/group/group-faults.ts';
 import { type Home, noteAge, noteHome, testEmployee, toIchraQuote } from '../rules/group/ichra-quote.ts';
 import { withoutMixing } from '../rules/quote/fictional.ts';
+import { findSource } from '../rules/rating/source.ts';
 import type { GroupMarkets } from './group-markets.ts';
 import type { Markets } from './markets.ts';
 

@@ -6,13 +6,13 @@ import { findNow } from '../../../src/lib/days.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { splitVariant, toShownId, variantLabels } from '../../../src/plan/id.ts';
 import { fromCents, toCents } from '../../../src/plan/money.ts';
+import { nameMonths } from '../../rules/care/months.ts';
 import {
   describeSource,
   mergeSources,
   noteDifferences,
   warnIfYearIsOver,
-} from '../../../src/plan/rating/source.ts';
-import { nameMonths } from '../../rules/care/months.ts';
+} from '../../rules/rating/source.ts';
 import { isCreditEligible } from '../../rules/subsidy/applicants.ts';
 import { describeLeftOut, listReadings } from '../census/review.ts';
 import { findHiosId } from '../census/values.ts';

@@ -4,12 +4,12 @@
  * each stored under its own ID.
  */
 
-import { findHouseholdLimit, findLimits } from '../../../src/plan/care/care-cost.ts';
 import { variantLabels } from '../../../src/plan/id.ts';
 import { fromCents, toCents } from '../../../src/plan/money.ts';
-import { isOfferedTo, priceCard } from '../../../src/plan/rating/eligibility.ts';
 import type { Place } from '../../../src/plan/rating/premium.ts';
 import { listRatesIn, type PlanCard } from '../../../src/plan/rating/rate-card.ts';
+import { findHouseholdLimit, findLimits } from '../../rules/care/care-cost.ts';
+import { isOfferedTo, priceCard } from '../../rules/rating/eligibility.ts';
 import type { LimitColumn, PremiumColumn, ValueColumn } from './columns.ts';
 import { elsewhere, included, type LandscapePlan, unreadable, wholeShare } from './landscape.ts';
 import type { QuotedPlan } from './quoted-plans.ts';

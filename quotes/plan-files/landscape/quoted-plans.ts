@@ -6,9 +6,9 @@
 import { splitVariant, toShownId, type Variant } from '../../../src/plan/id.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import { fromCents, toCents } from '../../../src/plan/money.ts';
-import { Fingerprints, listedVariants } from '../../../src/plan/rating/fingerprint.ts';
 import { type PlanCard, toPlanCard } from '../../../src/plan/rating/rate-card.ts';
 import type { Plan } from '../../../src/plan/types.ts';
+import { Fingerprints, listedVariants } from '../../rules/rating/fingerprint.ts';
 
 export interface QuotedPlan {
   readonly variants: Map<Variant, PlanCard>;

@@ -1,10 +1,10 @@
 /** Default prices and named years of care. They are the same for every plan of a year, so that plans can be compared. */
 
-import type { Use } from '../../../src/plan/care/care-cost.ts';
-import { applyCap, type InsulinCap } from '../../../src/plan/care/insulin-cap.ts';
 import { type Dated, findInForceOrFirst } from '../../../src/plan/dated.ts';
 import { toCents } from '../../../src/plan/money.ts';
 import type { Care, CareYearName, QuotePerson } from '../../../src/plan/types.ts';
+import type { Use } from './care-cost.ts';
+import { applyCap, type InsulinCap } from './insulin-cap.ts';
 import { shrinkCount } from './months.ts';
 
 export const careYearLabels = {

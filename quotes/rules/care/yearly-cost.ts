@@ -1,8 +1,8 @@
 /** What a year in a plan costs, premiums included. Premiums and results are in cents. */
 
-import { findHouseholdLimit } from '../../../src/plan/care/care-cost.ts';
 import { toCents } from '../../../src/plan/money.ts';
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
+import { findHouseholdLimit } from './care-cost.ts';
 
 /** The yearly cost is a premium for each month of coverage, plus the cost of care. */
 export const yearlyCost = (premium: number, careCost: number, months = 12): number =>

@@ -1,9 +1,9 @@
 /** What a drug probably costs in a plan, even if its price, its tier or its coverage is unknown. Amounts are in cents. */
 import { groupBy } from '../../../src/lib/group-by.ts';
-import { isNotCovered, type Use } from '../../../src/plan/care/care-cost.ts';
-import { applyCap, type InsulinCap } from '../../../src/plan/care/insulin-cap.ts';
 import { fromCents } from '../../../src/plan/money.ts';
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
+import { isNotCovered, type Use } from '../care/care-cost.ts';
+import { applyCap, type InsulinCap } from '../care/insulin-cap.ts';
 import { findAssumedPrice, findStatedPhases, shareCosts } from '../expected/price-kinds.ts';
 import { findFirstMonthCost } from './first-month.ts';
 import { type CoveredDrug, type EstimatedDrug, findService, type HouseholdDrugs } from './household-drugs.ts';

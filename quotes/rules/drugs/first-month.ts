@@ -1,7 +1,8 @@
 /** A deductible can make a drug's first month cost far more than its average, which a yearly amount hides. */
-import type { Use } from '../../../src/plan/care/care-cost.ts';
+
 import { fromCents } from '../../../src/plan/money.ts';
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
+import type { Use } from '../care/care-cost.ts';
 import { shareCosts } from '../expected/price-kinds.ts';
 
 /** In dollars. A first month that exceeds the average by less is no surprise. */

@@ -3,9 +3,9 @@
  * its amount was read in the law's text, in a report about the law, or is unconfirmed.
  */
 
-import type { InsulinCap, Scope } from '../../../src/plan/care/insulin-cap.ts';
 import { type Dated, findInForce } from '../../../src/plan/dated.ts';
 import { toCents } from '../../../src/plan/money.ts';
+import type { InsulinCap, Scope } from '../care/insulin-cap.ts';
 
 type Row = readonly [dollars: number, per: 'prescription' | 'person', scope: Scope, law: string];
 

@@ -1,13 +1,8 @@
 /** What a year of care and drugs costs. Each person's drugs are paid after their other care. Amounts are in cents. */
-import {
-  type CareCost,
-  CareLedger,
-  isNotCovered,
-  sumCareCost,
-  type Use,
-} from '../../../src/plan/care/care-cost.ts';
-import { applyCap, type InsulinCap } from '../../../src/plan/care/insulin-cap.ts';
+
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
+import { type CareCost, CareLedger, isNotCovered, sumCareCost, type Use } from '../care/care-cost.ts';
+import { applyCap, type InsulinCap } from '../care/insulin-cap.ts';
 import { type CoveredDrug, type DrugCost, findService } from './household-drugs.ts';
 
 export interface PricedYear {

@@ -1,11 +1,11 @@
 /** What a household will probably pay for care in a plan, and what it pays in a bad year. Amounts are in cents. */
 
-import { findHouseholdLimit, isNotCovered, type Use } from '../../../src/plan/care/care-cost.ts';
-import type { InsulinCap } from '../../../src/plan/care/insulin-cap.ts';
 import { toCents } from '../../../src/plan/money.ts';
 import { oncePerPlan, type PlanCard } from '../../../src/plan/rating/rate-card.ts';
 import type { QuotePerson } from '../../../src/plan/types.ts';
+import { findHouseholdLimit, isNotCovered, type Use } from '../care/care-cost.ts';
 import { listUses } from '../care/care-years.ts';
+import type { InsulinCap } from '../care/insulin-cap.ts';
 import { isPaidByPlan, toDrugUse } from '../drugs/estimate.ts';
 import type { HouseholdDrugs } from '../drugs/household-drugs.ts';
 import { type ByKind, findAverage, findPercentile, isHighUseAssumed, listChancesReached } from './chances.ts';

@@ -1,5 +1,5 @@
 /** One person's care in each kind of year, whatever the plan. Amounts are in cents, and counts have fractions. */
-import { isDrug, type Use } from '../../../src/plan/care/care-cost.ts';
+import { isDrug, type Use } from '../care/care-cost.ts';
 import { daysPerStay, findCostTable, kindCount } from './table.ts';
 
 /** What decides the charge for the uses of one service, besides their number and price. */

@@ -2,9 +2,9 @@
 
 import { toServiceName } from '../../../src/plan/care/service-words.ts';
 import { roundToTen } from '../../../src/plan/money.ts';
-import type { PlanNote } from '../../../src/plan/rating/note-codes.ts';
 import type { QuoteItem } from '../../../src/plan/types.ts';
 import { toWholeWorstCase } from '../drugs/notes.ts';
+import type { PlanNote } from '../rating/note-codes.ts';
 import { tableServices } from './services.ts';
 
 /** Whether a plan lacks so many prices that its estimate is rough, as in the files of state exchanges. */

@@ -2,10 +2,11 @@
  * What one person pays in a plan in each kind of year, in cents. Care is spread evenly over the year, so its order does not
  * matter: a deductible lasts for a share of the year, in which all care has its price before the deductible.
  */
-import { findLimits, type Use } from '../../../src/plan/care/care-cost.ts';
-import { chargeCopay, findTariff, type Phase } from '../../../src/plan/care/tariff.ts';
+
 import { toCents } from '../../../src/plan/money.ts';
 import type { Limit, PlanCard } from '../../../src/plan/rating/rate-card.ts';
+import { findLimits, type Use } from '../care/care-cost.ts';
+import { chargeCopay, findTariff, type Phase } from '../care/tariff.ts';
 import type { ByKind } from './chances.ts';
 import { type SpreadUse, toUseTerms } from './kinds-of-year.ts';
 import { kindCount, usualCoinsurance } from './table.ts';

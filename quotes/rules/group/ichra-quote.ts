@@ -3,12 +3,6 @@
 import { fromCents, toCents } from '../../../src/plan/money.ts';
 import type { Person } from '../../../src/plan/rating/household.ts';
 import type { Market } from '../../../src/plan/rating/market.ts';
-import {
-  describeNoPlans,
-  mergeSources,
-  nameCounties,
-  noteDifferences,
-} from '../../../src/plan/rating/source.ts';
 import type {
   GroupEmployee,
   GroupQuote,
@@ -18,6 +12,7 @@ import type {
 } from '../../../src/plan/types.ts';
 import { noteFictional, withoutMixing } from '../quote/fictional.ts';
 import type { QuotedCounty } from '../quote/place-notes.ts';
+import { describeNoPlans, mergeSources, nameCounties, noteDifferences } from '../rating/source.ts';
 import { findLowestSilver, type NoBenchmark } from '../subsidy/benchmark.ts';
 import { law } from '../subsidy/law.ts';
 import { checkIchra, findMedicareStatus } from './ichra.ts';

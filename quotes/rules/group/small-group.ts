@@ -3,11 +3,9 @@
  * (c)(1)). The generators yield after each family, so that the caller can let others run.
  */
 
-import { findHouseholdLimit } from '../../../src/plan/care/care-cost.ts';
 import { fromCents } from '../../../src/plan/money.ts';
 import type { Market } from '../../../src/plan/rating/market.ts';
 import { byPlanId, type PlanCard } from '../../../src/plan/rating/rate-card.ts';
-import { findSource, toUnchecked } from '../../../src/plan/rating/source.ts';
 import type {
   GroupQuote,
   GroupQuoteItem,
@@ -15,11 +13,13 @@ import type {
   Note,
   QuotePerson,
 } from '../../../src/plan/types.ts';
+import { findHouseholdLimit } from '../care/care-cost.ts';
 import { noteFictional, withoutMixing } from '../quote/fictional.ts';
 import { findOffers, type LeftOut, type Offer } from '../quote/offers.ts';
 import { noteCounty, noteMarket, noteSmallGroupPlans, type QuotedCounty } from '../quote/place-notes.ts';
 import { listServiceTerms } from '../quote/quote-item.ts';
 import { filterOffers, toConditions } from '../quote/quote-list.ts';
+import { findSource, toUnchecked } from '../rating/source.ts';
 import { findEmployerShare } from './employer-share.ts';
 import { type Family, toFamily } from './group-faults.ts';
 

@@ -2,11 +2,11 @@
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { fromCents } from '../../../src/plan/money.ts';
 import { listCounties } from '../../../src/plan/rates/stated-rates.ts';
-import { isOfferedTo } from '../../../src/plan/rating/eligibility.ts';
 import { toHousehold } from '../../../src/plan/rating/household.ts';
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
-import { findSource, mergeSources, noteDifferences, toUnchecked } from '../../../src/plan/rating/source.ts';
 import type { MarketPositions, Position } from '../../../src/plan/types.ts';
+import { isOfferedTo } from '../rating/eligibility.ts';
+import { findSource, mergeSources, noteDifferences, toUnchecked } from '../rating/source.ts';
 import { type Crosswalk, toPlanId } from '../renewal/crosswalk.ts';
 import { listAssumptions } from './position-notes.ts';
 import { type Area, type PositionChoice, priceAreas, type Sale, toFirstDay } from './position-prices.ts';

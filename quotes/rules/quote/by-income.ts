@@ -1,11 +1,11 @@
 /** What a few plans would cost a household at other incomes: `byIncome` in a quote. */
 
-import { findHouseholdLimit } from '../../../src/plan/care/care-cost.ts';
 import { fromCents } from '../../../src/plan/money.ts';
 import type { Market } from '../../../src/plan/rating/market.ts';
 import type { Place } from '../../../src/plan/rating/premium.ts';
 import { byPlanId } from '../../../src/plan/rating/rate-card.ts';
 import type { PlanByIncome, QuoteRequest } from '../../../src/plan/types.ts';
+import { findHouseholdLimit } from '../care/care-cost.ts';
 import { findLowest } from '../find-lowest.ts';
 import { type Assistance, isCoverageGap } from '../subsidy/assistance.ts';
 import { findIncomeLimit } from '../subsidy/contribution.ts';

@@ -2,11 +2,11 @@
 
 import { fromCents } from '../../../src/plan/money.ts';
 import type { Market } from '../../../src/plan/rating/market.ts';
-import type { Assumption } from '../../../src/plan/rating/note-codes.ts';
 import type { Place } from '../../../src/plan/rating/premium.ts';
 import { byPlanId } from '../../../src/plan/rating/rate-card.ts';
 import type { PlanSource, QuoteRequest } from '../../../src/plan/types.ts';
 import { findLowest } from '../find-lowest.ts';
+import type { Assumption } from '../rating/note-codes.ts';
 import { hasNoPlan, isSubsidized, lacksAdults } from '../subsidy/applicants.ts';
 import { type Assistance, type Credit, findAssistance, judgeOfferFor } from '../subsidy/assistance.ts';
 import { findIncomeLimit } from '../subsidy/contribution.ts';

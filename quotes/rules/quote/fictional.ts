@@ -1,7 +1,7 @@
 /** Made-up example plans have the attribute `fictional`. They are never quoted together with real ones. */
 
 import { type Market, oncePerMarket } from '../../../src/plan/rating/market.ts';
-import type { Assumption } from '../../../src/plan/rating/note-codes.ts';
+import type { Assumption } from '../rating/note-codes.ts';
 
 /** Leaves out the fictional plans if the market has a real one. A declaration that names one of them is void. */
 export const withoutMixing = oncePerMarket((market): Market => {

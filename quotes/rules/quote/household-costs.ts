@@ -1,11 +1,11 @@
 /** What one household's care costs in each plan. Sorting, picking and showing a plan share one result. In cents. */
 
-import type { Use } from '../../../src/plan/care/care-cost.ts';
-import type { InsulinCap } from '../../../src/plan/care/insulin-cap.ts';
 import type { Market } from '../../../src/plan/rating/market.ts';
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
 import type { QuotePerson, QuoteRequest } from '../../../src/plan/types.ts';
+import type { Use } from '../care/care-cost.ts';
 import { listCare, listUses } from '../care/care-years.ts';
+import type { InsulinCap } from '../care/insulin-cap.ts';
 import { countMonths } from '../care/months.ts';
 import { estimateYear, toDrugUse } from '../drugs/estimate.ts';
 import { type DrugData, HouseholdDrugs } from '../drugs/household-drugs.ts';

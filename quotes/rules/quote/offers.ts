@@ -2,13 +2,13 @@
 
 import type { Variant } from '../../../src/plan/id.ts';
 import { takeShare } from '../../../src/plan/money.ts';
-import { isOfferedTo, priceCard } from '../../../src/plan/rating/eligibility.ts';
 import { type Household, toHousehold, toTobaccoFreeHousehold } from '../../../src/plan/rating/household.ts';
 import { withHsaOfExchange } from '../../../src/plan/rating/hsa-eligibility.ts';
 import { type Market, oncePerMarket } from '../../../src/plan/rating/market.ts';
 import type { Place } from '../../../src/plan/rating/premium.ts';
 import type { PlanCard, RateCard } from '../../../src/plan/rating/rate-card.ts';
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
+import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
 import { isCreditEligible } from '../subsidy/applicants.ts';
 import type { Assistance } from '../subsidy/assistance.ts';
 import { chooseVariant } from '../subsidy/variant.ts';

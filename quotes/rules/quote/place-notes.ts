@@ -1,7 +1,7 @@
 /** What a quote must say about the place that it is for. */
 import { type Market, oncePerMarket } from '../../../src/plan/rating/market.ts';
-import type { Assumption } from '../../../src/plan/rating/note-codes.ts';
-import { describeNoPlans } from '../../../src/plan/rating/source.ts';
+import type { Assumption } from '../rating/note-codes.ts';
+import { describeNoPlans } from '../rating/source.ts';
 
 /** The county of a market. */
 export interface QuotedCounty {

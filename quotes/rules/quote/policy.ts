@@ -3,8 +3,8 @@
  * job pays full price there, and anyone without a credit takes the others' cost-sharing reductions away.
  */
 
-import type { AssumptionCode } from '../../../src/plan/rating/note-codes.ts';
 import type { Note, Quote, QuoteRequest } from '../../../src/plan/types.ts';
+import type { AssumptionCode } from '../rating/note-codes.ts';
 import { isCreditEligible, needsCoverage } from '../subsidy/applicants.ts';
 
 /** Instead of the advised policy: `shared` is one for everyone, and `second` the one for those who get no credit. */

@@ -1,21 +1,16 @@
 /** A plan as a quote shows it. */
 
-import {
-  type CareCost,
-  findHouseholdLimit,
-  findLimits,
-  sumCareCost,
-} from '../../../src/plan/care/care-cost.ts';
 import { toServiceName } from '../../../src/plan/care/service-words.ts';
 import { variantLabels } from '../../../src/plan/id.ts';
 import { fromCents } from '../../../src/plan/money.ts';
-import type { PlanNote } from '../../../src/plan/rating/note-codes.ts';
 import type { QuoteItem } from '../../../src/plan/types.ts';
+import { type CareCost, findHouseholdLimit, findLimits, sumCareCost } from '../care/care-cost.ts';
 import { findWorstCase, yearlyCost } from '../care/yearly-cost.ts';
 import { noteDrugs } from '../drugs/api-notes.ts';
 import { estimateDrugs } from '../drugs/estimate.ts';
 import type { PricedYear } from '../drugs/price-year.ts';
 import { noteEstimate } from '../expected/notes.ts';
+import type { PlanNote } from '../rating/note-codes.ts';
 import type { HouseholdCosts } from './household-costs.ts';
 import type { Offer } from './offers.ts';
 

@@ -1,11 +1,11 @@
 /** Filters and counts the offers of a quote. */
 
-import { findHouseholdLimit } from '../../../src/plan/care/care-cost.ts';
 import { withoutVariant } from '../../../src/plan/id.ts';
 import { toMetal } from '../../../src/plan/kind.ts';
 import { toCents } from '../../../src/plan/money.ts';
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
+import { findHouseholdLimit } from '../care/care-cost.ts';
 import type { HouseholdDrugs } from '../drugs/household-drugs.ts';
 import type { Offer } from './offers.ts';
 import { netPremium } from './quote-item.ts';

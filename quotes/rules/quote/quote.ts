@@ -3,10 +3,10 @@
 import { hasTiers, type Market, oncePerMarket } from '../../../src/plan/rating/market.ts';
 import { variesWithin } from '../../../src/plan/rating/premium.ts';
 import { byPlanId, type PlanCard } from '../../../src/plan/rating/rate-card.ts';
-import { findSource, toUnchecked } from '../../../src/plan/rating/source.ts';
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
 import { describeCareExamples } from '../care/care-years.ts';
 import { type DrugData, noDrugData } from '../drugs/household-drugs.ts';
+import { findSource, toUnchecked } from '../rating/source.ts';
 import { isSubsidized } from '../subsidy/applicants.ts';
 import { findAssistance } from '../subsidy/assistance.ts';
 import { law as currentLaw, type Law } from '../subsidy/law.ts';

@@ -1,8 +1,8 @@
 /** Sorts the offers of a quote, and picks those to start with. Amounts are in cents. */
 
-import { findHouseholdLimit } from '../../../src/plan/care/care-cost.ts';
 import { byPlanId } from '../../../src/plan/rating/rate-card.ts';
 import type { Quote, QuoteRequest } from '../../../src/plan/types.ts';
+import { findHouseholdLimit } from '../care/care-cost.ts';
 import { findWorstCase, yearlyCost } from '../care/yearly-cost.ts';
 import { nearLowestCost } from '../expected/year-costs.ts';
 import { findLowest } from '../find-lowest.ts';

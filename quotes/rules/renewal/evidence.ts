@@ -3,8 +3,8 @@
  * income, but never what the request states.
  */
 import type { PlanKind } from '../../../src/plan/kind.ts';
-import { catastrophicAgeLimit } from '../../../src/plan/rating/eligibility.ts';
 import type { QuotePerson, QuoteRequest } from '../../../src/plan/types.ts';
+import { catastrophicAgeLimit } from '../rating/eligibility.ts';
 import { needsCoverage } from '../subsidy/applicants.ts';
 import type { Assistance } from '../subsidy/assistance.ts';
 import { medicareAge, pediatricAgeLimit } from '../subsidy/programs.ts';

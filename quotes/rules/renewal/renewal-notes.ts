@@ -3,17 +3,13 @@
 import { variantLabels } from '../../../src/plan/id.ts';
 import { independentAge } from '../../../src/plan/rating/household.ts';
 import type { Market } from '../../../src/plan/rating/market.ts';
-import type {
-  RenewalNote as Note,
-  PlanNote,
-  RenewalNoteValues,
-} from '../../../src/plan/rating/note-codes.ts';
 import type { Place } from '../../../src/plan/rating/premium.ts';
 import type { PlanCard } from '../../../src/plan/rating/rate-card.ts';
 import type { QuoteRequest, Renewal } from '../../../src/plan/types.ts';
 import type { Offer } from '../quote/offers.ts';
 import { listNotes } from '../quote/quote-item.ts';
 import { toSubsidy } from '../quote/quote-subsidy.ts';
+import type { RenewalNote as Note, PlanNote, RenewalNoteValues } from '../rating/note-codes.ts';
 import { hasNoPlan, isCreditEligible } from '../subsidy/applicants.ts';
 import type { Assistance } from '../subsidy/assistance.ts';
 import { medicareAge, minParentYears } from '../subsidy/programs.ts';

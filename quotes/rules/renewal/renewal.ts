@@ -1,6 +1,5 @@
 /** What becomes of a household's current plan in the quoted year, and what it pays in both years. */
 import { groupBy } from '../../../src/lib/group-by.ts';
-import { findHouseholdLimit } from '../../../src/plan/care/care-cost.ts';
 import {
   findHiosIssuerId,
   parseObjectId,
@@ -9,12 +8,12 @@ import {
   withoutVariant,
 } from '../../../src/plan/id.ts';
 import { fromCents } from '../../../src/plan/money.ts';
-import { isOfferedTo, priceCard } from '../../../src/plan/rating/eligibility.ts';
 import { toHousehold } from '../../../src/plan/rating/household.ts';
 import { withHsaOfExchange } from '../../../src/plan/rating/hsa-eligibility.ts';
 import { type Market, oncePerMarket } from '../../../src/plan/rating/market.ts';
 import type { PlanCard, RateCard } from '../../../src/plan/rating/rate-card.ts';
 import type { Quote, QuoteRequest, Renewal } from '../../../src/plan/types.ts';
+import { findHouseholdLimit } from '../care/care-cost.ts';
 import { noteChange } from '../drugs/api-notes.ts';
 import { compareDrugs } from '../drugs/changes.ts';
 import { type DrugData, HouseholdDrugs, noDrugData } from '../drugs/household-drugs.ts';
@@ -25,6 +24,7 @@ import { findOffers, type LeftOut, listCards, type Offer } from '../quote/offers
 import { isOfKind } from '../quote/quote.ts';
 import { describeExpectedCost, netPremium, toItem } from '../quote/quote-item.ts';
 import { toSubsidy } from '../quote/quote-subsidy.ts';
+import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
 import { findAssistance } from '../subsidy/assistance.ts';
 import { law as currentLaw, type Law } from '../subsidy/law.ts';
 import { chooseVariant } from '../subsidy/variant.ts';

@@ -5,12 +5,12 @@
 
 import { countsTowardBenchmark } from '../../../src/plan/kind.ts';
 import { takeShare } from '../../../src/plan/money.ts';
-import { isOfferedTo, priceCard } from '../../../src/plan/rating/eligibility.ts';
 import { type Household, type Person, toTobaccoFreeHousehold } from '../../../src/plan/rating/household.ts';
 import { type Market, oncePerMarket } from '../../../src/plan/rating/market.ts';
 import { type Place, priceHousehold, variesWithin } from '../../../src/plan/rating/premium.ts';
 import { byPlanId, type PlanCard, type RateCard } from '../../../src/plan/rating/rate-card.ts';
 import { findLowest } from '../find-lowest.ts';
+import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
 import { pediatricAgeLimit } from './programs.ts';
 
 export interface Benchmark {

@@ -3,9 +3,9 @@
 import { writeLimit } from '../../../files/sheets/cells.ts';
 import { toPrice } from '../../../src/plan/care/cost-sharing.ts';
 import { namedServices } from '../../../src/plan/care/service-words.ts';
-import { creditSource, warnIfYearIsOver } from '../../../src/plan/rating/source.ts';
 import type { Note, Quote, Renewal, Subsidy } from '../../../src/plan/types.ts';
 import { fillIn } from '../../../web/language.ts';
+import { creditSource, warnIfYearIsOver } from '../../rules/rating/source.ts';
 
 const toText = ({ text }: Note): string => text;
 

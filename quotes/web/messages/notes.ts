@@ -1,14 +1,14 @@
 /** Says the notes and results of the rules from their codes and values. */
 
 import { type Variant, variantLabels } from '../../../src/plan/id.ts';
+import type { Note, Renewal, Subsidy } from '../../../src/plan/types.ts';
 import type {
   AssumptionValues,
   InYear,
   PlanNoteValues,
   RenewalNoteValues,
   StepValues,
-} from '../../../src/plan/rating/note-codes.ts';
-import type { Note, Renewal, Subsidy } from '../../../src/plan/types.ts';
+} from '../../rules/rating/note-codes.ts';
 import type { RuleMessages } from './generated/types.ts';
 import type { Locale } from './locale.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { findNamedServices } from '../../../src/plan/care/service-words.ts';
-import { describeSource } from '../../../src/plan/rating/source.ts';
 import { ask, makeMarket, makePlan } from '../../rules/market.fixture.ts';
+import { describeSource } from '../../rules/rating/source.ts';
 import { spanish } from './catalog.fixture.ts';
 import { english } from './english.ts';
 

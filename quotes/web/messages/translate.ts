@@ -2,8 +2,8 @@
 
 import { toLongDay } from '../../../src/lib/days.ts';
 import { namedServices } from '../../../src/plan/care/service-words.ts';
-import { isYearOver } from '../../../src/plan/rating/source.ts';
 import type { PlanSource } from '../../../src/plan/types.ts';
+import { isYearOver } from '../../rules/rating/source.ts';
 import type { Words } from './english.ts';
 import type { Catalog } from './languages.ts';
 import { type Locale, toLocale } from './locale.ts';

@@ -1,12 +1,12 @@
 import { count } from '../../../../src/lib/count.ts';
 import { toMetal } from '../../../../src/plan/kind.ts';
-import { catastrophicAgeLimit } from '../../../../src/plan/rating/eligibility.ts';
-import { describeSource } from '../../../../src/plan/rating/source.ts';
 import type { MarketPositions } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
 import { useLoaded } from '../../../../web/api.ts';
 import { Loaded, useTitle } from '../../../../web/ui/parts.tsx';
 import { toStateName } from '../../../../web/ui/state-name.ts';
+import { catastrophicAgeLimit } from '../../../rules/rating/eligibility.ts';
+import { describeSource } from '../../../rules/rating/source.ts';
 import { readPage } from '../../address/page-number.ts';
 import { DownloadButton } from '../../ui/download.tsx';
 import { PositionChart } from './chart.tsx';

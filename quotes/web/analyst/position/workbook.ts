@@ -7,9 +7,9 @@ import {
 } from '../../../../files/sheets/sheet.ts';
 import { findNow } from '../../../../src/lib/days.ts';
 import { toShownId } from '../../../../src/plan/id.ts';
-import { describeSource, warnIfYearIsOver } from '../../../../src/plan/rating/source.ts';
 import type { MarketPositions } from '../../../../src/plan/types.ts';
 import { toPremium } from '../../../../web/ui/parts.tsx';
+import { describeSource, warnIfYearIsOver } from '../../../rules/rating/source.ts';
 import { describeGap, describeReach, nameOf, type Row } from './rows.ts';
 
 /** How to read the columns. The page shows the same below its table. */

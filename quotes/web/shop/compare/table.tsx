@@ -1,8 +1,8 @@
 import { findKind } from '../../../../src/plan/kind.ts';
-import { isYearOver } from '../../../../src/plan/rating/source.ts';
 import { type Changes, toggle } from '../../../../web/address/query.ts';
 import { t } from '../../../../web/language.ts';
 import { Breakable, Link } from '../../../../web/ui/parts.tsx';
+import { isYearOver } from '../../../rules/rating/source.ts';
 import { ExplainedMetal, Term } from '../../ui/glossary.tsx';
 import { type Compared, toShortName } from './compared.ts';
 import type { Cell, Comparison } from './rows.ts';

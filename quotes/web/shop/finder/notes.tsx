@@ -1,11 +1,11 @@
 import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
-import type { AssumptionCode } from '../../../../src/plan/rating/note-codes.ts';
 import type { Note, Quote } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
 import { t } from '../../../../web/language.ts';
 import { isPublished } from '../../../../web/session.ts';
 import { rxTermsCredit } from '../../../rules/drugs/catalog.ts';
 import { isDrugNote } from '../../../rules/drugs/notes.ts';
+import type { AssumptionCode } from '../../../rules/rating/note-codes.ts';
 import { placesCredit } from '../../data-source.tsx';
 import { say } from '../../messages/language.ts';
 import { GlossaryButton } from '../../ui/glossary.tsx';

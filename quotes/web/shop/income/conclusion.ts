@@ -2,10 +2,10 @@
 
 import { toMoney } from '../../../../src/plan/care/cost-sharing.ts';
 import { roundToTen } from '../../../../src/plan/money.ts';
-import type { AssumptionCode, AssumptionValues } from '../../../../src/plan/rating/note-codes.ts';
 import type { Note, Quote } from '../../../../src/plan/types.ts';
 import { t } from '../../../../web/language.ts';
 import type { Headline } from '../../../../web/ui/band.tsx';
+import type { AssumptionCode, AssumptionValues } from '../../../rules/rating/note-codes.ts';
 import { findRepayment } from '../../../rules/subsidy/repayment.ts';
 
 export interface IncomeConclusion extends Headline {

@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import { toShownId } from '../../../../src/plan/id.ts';
-import type { AssumptionCode } from '../../../../src/plan/rating/note-codes.ts';
 import type { PlanByIncome, Quote, QuoteRequest } from '../../../../src/plan/types.ts';
 import type { Query } from '../../../../web/address/query.ts';
 import { useLoaded } from '../../../../web/api.ts';
@@ -9,6 +8,7 @@ import { Band } from '../../../../web/ui/band.tsx';
 import { describeLevel } from '../../../../web/ui/levels.ts';
 import { useTitle } from '../../../../web/ui/parts.tsx';
 import { splitName } from '../../../rules/plan-name.ts';
+import type { AssumptionCode } from '../../../rules/rating/note-codes.ts';
 import { isQuoted } from '../../address/public-link.ts';
 import { say } from '../../messages/language.ts';
 import { Note } from '../../ui/note.tsx';

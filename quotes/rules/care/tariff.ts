@@ -1,6 +1,6 @@
 /** A benefit's terms in a form that is quick to price. Amounts are in cents. */
-import { toCents } from '../money.ts';
-import { type BenefitTerms, noCharge } from '../rating/rate-card.ts';
+import { toCents } from '../../../src/plan/money.ts';
+import { type BenefitTerms, noCharge } from '../../../src/plan/rating/rate-card.ts';
 
 /** The terms of a person's visits from the end of the phase before. */
 export interface Phase {

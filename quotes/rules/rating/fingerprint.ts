@@ -2,10 +2,10 @@
  * Tells whether a county's plans still have the values that an import compared with CMS's landscape file. The import
  * declares a fingerprint for each county that agrees. Those are stored data: a change to the hash makes them all differ.
  */
-import type { Variant } from '../id.ts';
-import type { MarketDeclaration, PlanSource } from '../types.ts';
-import type { Rates } from './premium.ts';
-import type { PlanCard, RateCard } from './rate-card.ts';
+import type { Variant } from '../../../src/plan/id.ts';
+import type { Rates } from '../../../src/plan/rating/premium.ts';
+import type { PlanCard, RateCard } from '../../../src/plan/rating/rate-card.ts';
+import type { MarketDeclaration, PlanSource } from '../../../src/plan/types.ts';
 
 type Sources = NonNullable<MarketDeclaration['sources']>;
 type Source = Sources[number]['source'];

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
+import { county, makeMarket, makePlan } from '../../../src/plan/rating/market.fixture.ts';
+import { toPlanCard } from '../../../src/plan/rating/rate-card.ts';
 import { confirmSource, Fingerprints, settleSources, toFingerprint } from './fingerprint.ts';
-import { county, makeMarket, makePlan } from './market.fixture.ts';
-import { toPlanCard } from './rate-card.ts';
 
 const source = { publisher: 'CMS', landscape: 'agrees' };
 const edited = { publisher: 'CMS', landscape: 'unchecked', isEdited: true };

@@ -1,7 +1,7 @@
 /** What a household pays for a year of care in a plan's first network tier. Amounts are in cents. */
 
-import { takeShare, toCents } from '../money.ts';
-import type { Limit, Limits, PlanCard } from '../rating/rate-card.ts';
+import { takeShare, toCents } from '../../../src/plan/money.ts';
+import type { Limit, Limits, PlanCard } from '../../../src/plan/rating/rate-card.ts';
 import type { InsulinCap } from './insulin-cap.ts';
 import { chargeCopay, findTariff, notCovered, type Phase, type Tariff } from './tariff.ts';
 

@@ -1,7 +1,7 @@
 /** Where the plans of an answer come from. */
-import { toLongDay } from '../../lib/days.ts';
-import type { Note, PlanSource } from '../types.ts';
-import type { Market } from './market.ts';
+import { toLongDay } from '../../../src/lib/days.ts';
+import type { Market } from '../../../src/plan/rating/market.ts';
+import type { Note, PlanSource } from '../../../src/plan/types.ts';
 
 const undeclared: PlanSource = { landscape: 'unchecked' };
 

@@ -2,8 +2,8 @@
  * The codes of a quote's notes and steps, each with its values. Clients read both, so they keep their names. Amounts are
  * in dollars. The page has a message for each in `quotes/web/messages/en.po`.
  */
-import type { Variant } from '../id.ts';
-import type { Subsidy } from '../types.ts';
+import type { Variant } from '../../../src/plan/id.ts';
+import type { Subsidy } from '../../../src/plan/types.ts';
 
 type None = Record<never, never>;
 

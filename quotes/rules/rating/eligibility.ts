@@ -1,5 +1,5 @@
 /** Whether a household can buy a plan, and at what premium. */
-import type { Household } from './household.ts';
+import type { Household } from '../../../src/plan/rating/household.ts';
 import {
   appliesAt,
   coversAddress,
@@ -7,8 +7,8 @@ import {
   monthlyPremium,
   type NoPremium,
   type Place,
-} from './premium.ts';
-import type { PlanCard, RateCard } from './rate-card.ts';
+} from '../../../src/plan/rating/premium.ts';
+import type { PlanCard, RateCard } from '../../../src/plan/rating/rate-card.ts';
 
 export const catastrophicAgeLimit = 30;
 
