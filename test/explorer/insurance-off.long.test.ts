@@ -40,7 +40,8 @@ test.skipIf(hasQuotes)(
     expect(await menu.allTextContents()).toEqual(['Plans', 'Files', 'Activity', 'Query', 'Search keys']);
     for (const link of await menu.all()) {
       await link.click();
-      await page.getByRole('heading', { level: 1, name: await link.innerText(), exact: true }).waitFor();
+      await link.and(page.locator('[aria-current=page]')).waitFor();
+      await page.getByRole('main').getByRole('heading', { level: 1 }).waitFor();
     }
   },
 );
