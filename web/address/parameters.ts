@@ -16,6 +16,10 @@ const consoleParameters = {
   plan: content,
   compare: choice,
 
+  // The position in a list, which a new filter resets. The console pages by cursor, and quotes by number.
+  cursor: content,
+  page: content,
+
   // The search of all plans.
   q: choice,
   sort: choice,
@@ -40,7 +44,6 @@ const consoleParameters = {
   serviceName: choice,
   serviceCopayMax: choice,
   serviceDeductibleMax: choice,
-  cursor: content,
   field: choice,
   custom: choice,
 

@@ -51,7 +51,6 @@ export const addedParameters = {
   feature: choice,
   // Private, because it is a premium after the credit, from which the income follows.
   premiumMax: {},
-  page: content,
 
   // A broker's list. A client's ID says nothing without that browser's storage.
   client: choice,
