@@ -1,6 +1,7 @@
-/** The views of quotes, for staff who are signed in. Each test continues on the page of the previous one. */
+/** What quotes add for staff: their views, and lists by county. Each test continues on the page of the previous one. */
 import { afterAll, expect, test } from 'bun:test';
-import { openExamples, signIn, signOut, toFile } from '../../../test/explorer/page.ts';
+import { openExamples, signIn, signOut, tabTo, toFile } from '../../../test/explorer/page.ts';
+import { toListSteps } from '../../../test/explorer/plan-list.ts';
 import { expectGoodView } from '../../../test/support/good-view.ts';
 import { api } from '../../../test/support/planbase.ts';
 import { startApi } from '../../../test/support/role.ts';
@@ -12,6 +13,8 @@ afterAll(close);
 
 const row = (name: string) => page.getByRole('row').filter({ hasText: name });
 const heading = (name: string) => page.getByRole('heading', { name });
+const chip = (name: string) => page.locator('summary', { hasText: name });
+const { box, counted, search } = toListSteps(page);
 const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
 const open = (query: string) => page.goto(`${api}/explore?${query}`);
 const harris = 'list=all&county=48201&planYear=2026';
@@ -31,6 +34,86 @@ test('asks for the ZIP code where it matters', async () => {
   await page.getByLabel('Enter your ZIP code').fill('90012');
   await page.keyboard.press('Enter');
   await page.locator('.offer').nth(1).waitFor();
+});
+
+test('searches all plans by service, with a keyboard alone', async () => {
+  await open(harris);
+  await tabTo(page, box);
+  await page.keyboard.type('primry care');
+  await page.keyboard.press('Enter');
+  await page.getByText('We read “primry care” as Primary care visit').waitFor();
+  await counted('5 plans');
+  await tabTo(page, chip('Metal level'));
+  await page.keyboard.press('Enter');
+  await tabTo(page, page.getByLabel(/^Silver/));
+  await page.keyboard.press('Space');
+  await counted('2 plans');
+  expect(await page.title()).toBe('Primary care visit, Harris County, TX – Planbase');
+  expect(await row('Cedar Basic Silver').getByRole('cell').allInnerTexts()).toEqual([
+    '',
+    'CMT-20',
+    '2026',
+    'Cedar Mutual',
+    'Silver',
+    expect.stringMatching(/^(HMO|PPO|EPO)$/),
+    expect.stringMatching(/^\$\d{3}\.\d\d$/),
+    '$4,800',
+    '$9,400',
+    expect.stringContaining('$40 copay'),
+  ]);
+  await expectGoodView(page);
+});
+
+test("each checked value of a facet widens the list, and a service's highest copay narrows it", async () => {
+  await page.getByLabel(/^Gold/).check();
+  await counted('4 plans');
+  await chip('Primary care visit').click();
+  await page.getByLabel('Copay up to').fill('30');
+  await page.getByLabel('Copay up to').press('Enter');
+  await counted('2 plans');
+  await chip('Metal level').click();
+  await page.getByLabel(/^Gold/).uncheck();
+  await counted('1 plan');
+  await chip('Primary care visit').click();
+  await page.getByLabel('Deductible does not apply').check();
+  await page.keyboard.press('Escape');
+  await page.getByText('Primary care visit: up to $30, no deductible').waitFor();
+  expect(await page.getByLabel('Copay up to').isVisible()).toBe(false);
+  expect(await row('Larkspur Silver 3500').innerText()).toContain('$30');
+});
+
+test('says which filter leaves no plan, and removes it', async () => {
+  await open(`${harris}&metalLevel=Platinum&issuer=Larkspur Health&issuer=Cedar Mutual`);
+  await page.getByText('“Platinum”').first().waitFor();
+  await expectGoodView(page);
+  await page.getByRole('link', { name: 'Remove “Platinum”' }).click();
+  await counted('5 plans');
+});
+
+test('shows a phrase as filters, and removes one', async () => {
+  await open('list=all');
+  await search('gold plans in harris county for 2026');
+  await counted('2 plans');
+  await expectGoodView(page);
+  await page.getByRole('link', { name: 'Remove the filter Gold' }).click();
+  await counted('5 plans');
+  expect(await box.inputValue()).toBe('plans in harris county for 2026');
+});
+
+test('filters and list agree after a lost connection', async () => {
+  await open(harris);
+  await counted('5 plans');
+  await chip('Metal level').click();
+  await browser.context.setOffline(true);
+  await page.getByLabel(/^Gold/).click();
+  await page.getByRole('alert').getByText('The list has not changed').waitFor();
+  expect(await page.getByLabel(/^Gold/).isChecked()).toBe(false);
+  await browser.context.setOffline(false);
+  await page.getByRole('link', { name: 'Try again' }).click();
+  await counted('2 plans');
+  expect(await page.getByLabel(/^Gold/).isChecked()).toBe(true);
+  // The browser reports requests that have failed.
+  browser.problems.splice(0);
 });
 
 test('compares plans with each other and with last year', async () => {
