@@ -1,6 +1,6 @@
 /** Runs the programs in a copy of the sources that lacks the folder `quotes/`. */
 import { expect, test } from 'bun:test';
-import { cpSync, existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../src/lib/terminal/program.ts';
 import { makeFolder } from '../test/support/at-end.ts';
@@ -30,6 +30,14 @@ test.each(['fetch 2027', 'fetch --help', 'help fetch'])(
     });
   },
 );
+
+test("without quotes, an insurer's index of drug lists is not read as plans", async () => {
+  writeFileSync(join(copy, 'index.json'), '{"formulary_urls": ["https://insurer.example/drugs.json"]}');
+  const args = ['import', 'index.json', '--org', 'insurer.example', '--out', 'plans.ndjson'];
+  const { code, errors } = await run(['cli/main.ts', ...args]);
+  expect(errors).toContain("index.json is an insurer's index.json, which only links to its files.");
+  expect(code).toBe(1);
+});
 
 test('without quotes, a process refuses each of their settings', async () => {
   const variables = { INSURANCE: 'on', MARKET_BYTES: '0', FRAME_ORIGINS: 'https://partner.example' };

@@ -1,4 +1,4 @@
-import { areQuotesInstalled } from '#add-on/web/vocabulary.ts';
+import { hasQuotes } from '#add-on/installed.ts';
 import type { SiteConfig } from '../src/config/site-config.ts';
 
 /** The site that this page is part of. */
@@ -14,4 +14,4 @@ export const toStorageName = (name: string): string =>
   `planbase-${name}:${location.pathname.replace(/\/(index\.html)?$/, '')}/`;
 
 /** False if the server gives no quotes, because they are not installed or because of `INSURANCE=off`. */
-export const hasInsurance = areQuotesInstalled && document.body.dataset['insurance'] !== 'off';
+export const hasInsurance = hasQuotes && document.body.dataset['insurance'] !== 'off';

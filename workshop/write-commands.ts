@@ -3,11 +3,11 @@
  * fails if that page is stale.
  */
 
+import { hasQuotes } from '#add-on/installed.ts';
 import type { Command } from '../src/commands/command.ts';
 import { groupCommands } from '../src/commands/groups.ts';
 import { toHelp } from '../src/commands/help.ts';
 import { loadAll } from '../src/commands/program.ts';
-import { hasQuotes } from '../src/lib/has-quotes.ts';
 import { sayNeedsQuotes } from '../src/lib/not-installed.ts';
 import { writeOrCheck } from './stale-files.ts';
 

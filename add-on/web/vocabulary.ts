@@ -4,8 +4,6 @@
  */
 import { type Address, hasPlace, isSearch } from '../../web/address/subject.ts';
 
-export const areQuotesInstalled: boolean = false;
-
 /** The texts that `t` takes, each with its values. Without translations, any text will do. */
 export type Texts = Record<string, unknown>;
 

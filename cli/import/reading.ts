@@ -1,10 +1,10 @@
 /** What `import` and `publish` share: which files to read, and how. */
 
 import { existsSync, statSync } from 'node:fs';
+import { hasQuotes } from '#add-on/installed.ts';
 import type { StepOptions } from '../../files/plans/steps.ts';
 import type { Options, Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { hasQuotes } from '../../src/lib/has-quotes.ts';
 import { sayNeedsQuotes } from '../../src/lib/not-installed.ts';
 import { encodingOption, readEncoding } from '../encoding.ts';
 import { userPath } from '../user-path.ts';
@@ -25,7 +25,7 @@ export const readingOptions = {
   'confirm-values': {
     text: 'Accept values that are in doubt, such as a rate of 0, a hidden row, or a short drug list.',
   },
-  'list-outliers': { text: 'Name the plans whose filed actuarial value is far from the modeled one.' },
+  'list-outliers': { text: 'Name the CMS plans whose filed actuarial value is far from the modeled one.' },
   strict: { text: 'Change nothing if a table has an unreadable cell.' },
   'plan-in-every-row': { text: 'Reject a table that has rows without a plan ID.' },
 } as const satisfies Options;

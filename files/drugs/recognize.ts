@@ -1,5 +1,5 @@
 /** Tells drug lists and RxTerms, the National Library of Medicine's names of drugs, from files of plans. */
-import { readCmsFiles } from '#add-on/cms-files.ts';
+import { hasQuotes } from '#add-on/installed.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { sayNeedsQuotes } from '../../src/lib/not-installed.ts';
 import { openZip, type ZipEntry } from '../sheets/zip.ts';
@@ -63,24 +63,25 @@ export async function readBeginning(source: Chunks): Promise<string | undefined>
 export const isAboutDrugs = (beginning: string): boolean =>
   isDrugList(beginning) || findRxTermsDelimiter(beginning) !== undefined;
 
-/** Returns the name of the first file, also inside an archive, whose beginning `fits`. */
+/** Returns the first file, also inside an archive, whose beginning `fits`. */
 export async function findContent(
   files: readonly NamedFile[],
   fits: (beginning: string) => boolean,
-): Promise<string | undefined> {
+): Promise<{ readonly name: string; readonly beginning: string } | undefined> {
   for (const file of files)
-    for (const { name, read } of await listContents(file))
-      if (fits((await readBeginning(read())) ?? '')) return name;
+    for (const { name, read } of await listContents(file)) {
+      const beginning = (await readBeginning(read())) ?? '';
+      if (fits(beginning)) return { name, beginning };
+    }
   return undefined;
 }
 
 /** @throws {ExplainedError} if a file is a drug list or RxTerms, which must not be read as plans */
 export async function refuseDrugFiles(files: readonly NamedFile[]): Promise<void> {
-  const name = await findContent(files, isAboutDrugs);
-  if (name === undefined) return;
-  // A browser cannot look for the folder of quotes, but they always bring this reader.
-  const advice = readCmsFiles
+  const found = await findContent(files, isAboutDrugs);
+  if (found === undefined) return;
+  const advice = hasQuotes
     ? 'Import it with the command planbase import.'
     : sayNeedsQuotes('An import of drugs');
-  throw new ExplainedError(`${name} lists drugs, not plans. ${advice}`);
+  throw new ExplainedError(`${found.name} lists drugs, not plans. ${advice}`);
 }

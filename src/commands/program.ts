@@ -1,7 +1,7 @@
+import { hasQuotes } from '#add-on/installed.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import type { Environment } from '../config.ts';
 import { toReason } from '../lib/error-reason.ts';
-import { hasQuotes } from '../lib/has-quotes.ts';
 import { hidePasswords } from '../lib/hide-passwords.ts';
 import { sayNeedsQuotes } from '../lib/not-installed.ts';
 import { checkTestDay } from '../lib/test-day.ts';

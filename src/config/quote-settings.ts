@@ -1,4 +1,4 @@
-import { hasQuotes } from '../lib/has-quotes.ts';
+import { hasQuotes } from '#add-on/installed.ts';
 import { sayNeedsQuotes } from '../lib/not-installed.ts';
 import { settings } from './settings.ts';
 

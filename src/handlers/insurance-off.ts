@@ -1,5 +1,5 @@
+import { hasQuotes } from '#add-on/installed.ts';
 import { Failure } from '../lib/failure.ts';
-import { hasQuotes } from '../lib/has-quotes.ts';
 import { sayNeedsQuotes } from '../lib/not-installed.ts';
 import type { Insurance } from './insurance.ts';
 

@@ -3,4 +3,4 @@ export { maskLink } from '../../web/address/public-link.ts';
 export { addedViews, findImpliedView, startView } from '../../web/address/views.ts';
 export type { Texts } from '../../web/messages/generated/types.ts';
 
-export const areQuotesInstalled: boolean = true;
+export const hasQuotes: boolean = true;

@@ -1,0 +1,1 @@
+export const hasQuotes: boolean = true;
