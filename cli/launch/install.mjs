@@ -92,7 +92,7 @@ function warnIfOutdated(root) {
   const outdated = Object.keys(wanted).filter(
     (name) =>
       !has(root, `${name}/package.json`) ||
-      !wanted[name].endsWith(readManifest(join(root, 'node_modules', name)).version),
+      !wanted[name]?.endsWith(readManifest(join(root, 'node_modules', name)).version),
   );
   if (outdated.length > 0)
     console.error(
