@@ -1,4 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { hasQuotes } from '#add-on/installed.ts';
 import type { Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { nameOrg } from '../../organization.ts';
@@ -15,6 +16,10 @@ import { PlanLink } from './plan-parts.tsx';
 import { Review } from './review.tsx';
 import { check, chooseColumns, chooseEncoding, type FilesState, isSaving, useFiles } from './session.ts';
 import { toStatus, toTitle } from './status.ts';
+
+const acceptedFiles = hasQuotes
+  ? 'Your own spreadsheet, a downloaded workbook, plans in JSON, or CMS Public Use Files'
+  : 'Your own spreadsheet, a downloaded workbook, or plans in JSON';
 
 /** Previews and applies an import, and exports lists as workbooks that can be imported again. */
 export function Files({ query }: { readonly query: Query }) {
@@ -52,13 +57,7 @@ export function Files({ query }: { readonly query: Query }) {
       {state.saved !== undefined && <HistoryLag step={`${state.doing}`} />}
       <Destination org={nameOrg(state.rules.org)} />
       <div class="drop card row">
-        <span>
-          {files.length === 0 ? (
-            'Your own spreadsheet, a downloaded workbook, plans in JSON, or CMS Public Use Files'
-          ) : (
-            <b>{files.map(({ name }) => name).join(', ')}</b>
-          )}
-        </span>
+        <span>{files.length === 0 ? acceptedFiles : <b>{files.map(({ name }) => name).join(', ')}</b>}</span>
         {mayChangeColumns && (
           <button type="button" class="link" onClick={() => chooseColumns()}>
             Change columns

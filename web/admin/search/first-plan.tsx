@@ -1,3 +1,4 @@
+import { hasQuotes } from '#add-on/installed.ts';
 import { mayHave } from '../../session.ts';
 import { Link } from '../../ui/parts.tsx';
 
@@ -9,7 +10,8 @@ export function FirstPlan() {
       {mayHave('plans:write') ? (
         <>
           <p class="soft">
-            Enter a plan or paste its JSON, or import a workbook, a CSV file, or CMS Public Use Files.
+            Enter a plan or paste its JSON, or import{' '}
+            {hasQuotes ? 'a workbook, a CSV file, or CMS Public Use Files' : 'a workbook or a CSV file'}.
           </p>
           <p class="row">
             <Link class="button go" to={{ view: 'sheet' }}>
