@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
+import { hasQuotes } from '../test/support/has-quotes.ts';
 import { renderSettings } from './config/page.ts';
 import { sections, settings } from './config/settings.ts';
 import { type Environment, listWarnings, readConfig } from './config.ts';
@@ -99,7 +100,10 @@ const restricted = Object.values(settings).filter(({ field }) => field.allowed !
 test.each(restricted.map(({ name }) => name))(
   'the message about a wrong %s names the setting, and has neither a Markdown link nor the value',
   (name) => {
-    const mistakes = listMistakes({ [name]: 'hunter2\t/hunter2' });
+    // Without quotes, their settings are also refused as such.
+    const mistakes = listMistakes({ [name]: 'hunter2\t/hunter2' }).filter(
+      (text) => hasQuotes || !text.includes('needs quotes'),
+    );
     expect(mistakes).toEqual([expect.stringMatching(`^${name} must be `)]);
     expect(mistakes[0]).not.toMatch(/\]\(|hunter2/);
   },
