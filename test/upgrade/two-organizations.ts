@@ -3,6 +3,7 @@ import { expect } from 'bun:test';
 import { copyFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { makeFolder } from '../support/at-end.ts';
+import { hasQuotes } from '../support/has-quotes.ts';
 import { until } from '../support/until.ts';
 import { toSavedPath, toSheetPath } from './columns.ts';
 import { listImports } from './imports.ts';
@@ -42,18 +43,22 @@ export async function fillWithTwoOrganizations({ run, findUrl, findToken }: Acce
     return Bun.JSONL.parse(await Bun.file(out).text());
   }
 
-  async function read(version: keyof typeof versions) {
+  async function readQuote(version: keyof typeof versions) {
     const household = ['--zip', '77004', '--age', '40', '--income', '40000', '--effective', '2026-01-01'];
     const { subsidy, items } = JSON.parse(await planbase(version, portal, 'quote', ...household, '--json'));
+    return { credit: subsidy.credit, premiums: items.map(({ objectId, premium }) => [objectId, premium]) };
+  }
+
+  async function read(version: keyof typeof versions) {
     return {
       plans: [await exportPlans(version, portal), await exportPlans(version, insurer)],
-      credit: subsidy.credit,
-      premiums: items.map(({ objectId, premium }) => [objectId, premium]),
+      quote: hasQuotes ? await readQuote(version) : undefined,
     };
   }
 
   const before = await read('released');
-  expect([before.credit, ...before.plans.map(({ length }) => length)]).toEqual([253, 8, 3]);
+  expect(before.plans.map(({ length }) => length)).toEqual([8, 3]);
+  if (hasQuotes) expect(before.quote.credit).toBe(253);
 
   return {
     /** Checks that each organization has its plans with their revisions, finds them, and gets the same quote. */
