@@ -4,7 +4,7 @@ import { chooseSuites } from './choose.ts';
 import { divideByNeeds, listPrograms } from './needs.ts';
 
 const instance = { ...openInstance('test', {}), cacheFolder: '/nonexistent' };
-const chosen = chooseSuites(['types', 'contract', 'unit', 'published', 'api'], 'default', instance.root);
+const chosen = chooseSuites(['types', 'contract', 'unit', 'patterns', 'api'], 'default', instance.root);
 
 function divide(isLinux: boolean, lacking: readonly string[], external = new Set()) {
   const { possible, leftOut } = divideByNeeds(chosen, {
@@ -20,7 +20,7 @@ function divide(isLinux: boolean, lacking: readonly string[], external = new Set
 
 test('a suite is left out for its engines, its programs, or those that install its tools', () => {
   expect(divide(true, ['java', 'nginx', 'go'])).toMatchObject({
-    names: ['types', 'unit', 'published'],
+    names: ['types', 'unit', 'patterns'],
     reasons: ['contract needs go', 'api needs java, nginx'],
   });
   expect(divide(true, ['java'], new Set(['elasticsearch'])).reasons).toEqual([]);
@@ -28,7 +28,7 @@ test('a suite is left out for its engines, its programs, or those that install i
 
 test('on another system, the unit tests run without those that read /proc', () => {
   const { names, files, reasons } = divide(false, []);
-  expect(names).toEqual(['types', 'unit', 'published']);
+  expect(names).toEqual(['types', 'unit', 'patterns']);
   expect(reasons).toEqual([
     'contract needs Linux',
     'unit needs Linux for its tests of processes',
