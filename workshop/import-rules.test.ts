@@ -1,7 +1,6 @@
 import { expect, test } from 'bun:test';
 import { copyFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import manifest from '../package.json' with { type: 'json' };
 import { root } from '../src/lib/terminal/program.ts';
 import { makeFolder } from '../test/support/at-end.ts';
 import { readEnd } from '../test/support/command.ts';
@@ -18,7 +17,7 @@ const planted = [
 
 test('an import of quotes fails in any source or test, unless it goes through #add-on', async () => {
   const project = makeFolder();
-  for (const name of ['.dependency-cruiser.cjs', 'tsconfig.json'])
+  for (const name of ['.dependency-cruiser.cjs', 'package.json', 'tsconfig.json'])
     copyFileSync(join(root, name), join(project, name));
   symlinkSync(join(root, 'node_modules'), join(project, 'node_modules'));
   const write = (path: string, text: string) => Bun.write(join(project, path), text);
@@ -27,7 +26,7 @@ test('an import of quotes fails in any source or test, unless it goes through #a
   for (const path of planted) await write(path, "import type { Answer } from '../quotes/add-on/service.ts';");
 
   const { code, output } = await readEnd(
-    Bun.spawn(['sh', '-c', manifest.scripts.arrows], { cwd: project, stdio: ['ignore', 'pipe', 'pipe'] }),
+    Bun.spawn(['npm', 'run', '--silent', 'arrows'], { cwd: project, stdio: ['ignore', 'pipe', 'pipe'] }),
   );
   expect(output.match(/(?<=error store-knows-no-quotes: )\S+/g)?.toSorted()).toEqual(planted);
   expect(code).not.toBe(0);
