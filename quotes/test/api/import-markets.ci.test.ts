@@ -157,7 +157,11 @@ test('an interrupted import leaves no benchmark, rather than one from half of th
   expect(await org.benchmark()).toBe(620);
 });
 
-const findChangeSet = ({ errors }) => /undo (\S+)\.$/m.exec(errors)[1];
+function findChangeSet({ errors }) {
+  const advice = /undo (\S+)\.$/m;
+  expect(errors).toMatch(advice);
+  return advice.exec(errors)[1];
+}
 
 test('a colleague undoes an import that was resumed, and the next import finds no edits', async () => {
   const org = await openOrg();
