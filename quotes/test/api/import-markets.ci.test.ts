@@ -83,7 +83,10 @@ async function forward(request: Request, changeBody = (text: string) => text) {
     headers,
     body: body || undefined,
   });
-  return { body, response: new Response((await response.text()) || null, { status: response.status }) };
+  // Only `Link` tells an export that it has passed the changes of other organizations, which other suites make.
+  const link = response.headers.get('link');
+  const init = { status: response.status, headers: link === null ? {} : { link } };
+  return { body, response: new Response((await response.text()) || null, init) };
 }
 
 const keepFirstWrite = (text: string) => JSON.stringify({ writes: JSON.parse(text).writes.slice(0, 1) });
