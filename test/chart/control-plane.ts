@@ -56,20 +56,25 @@ export async function startControlPlane() {
     'service-account-signing-key-file': key,
   });
 
-  /** Calls the API server. Throws unless it accepts the request. */
-  async function call(method: string, address: string, body?: object) {
+  function send(method: string, address: string, body?: object) {
     const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
-    const response = await fetch(server + address, {
+    return fetch(server + address, {
       method,
       headers: { authorization: `Bearer ${token}`, 'content-type': type },
       body: body && JSON.stringify(body),
       tls: { ca: readFileSync(certificate, 'utf8') },
     });
+  }
+
+  /** Calls the API server. Throws unless it accepts the request. */
+  async function call(method: string, address: string, body?: object) {
+    const response = await send(method, address, body);
     if (!response.ok) throw new Error(`${method} ${address}: ${response.status} ${await response.text()}`);
     return response.json();
   }
-  await until('the API server is ready', 120_000, async () => {
-    return existsSync(certificate) && Boolean(await call('GET', '/api/v1/namespaces/default'));
+  // It answers other requests earlier, but the controllers exit unless it is healthy within ten seconds of their start.
+  await until('the API server is healthy', 120_000, async () => {
+    return existsSync(certificate) && (await send('GET', '/healthz')).ok;
   }).catch((cause) => {
     throw new Error(readFileSync(path('kube-apiserver.log'), 'utf8').slice(-2000), { cause });
   });
