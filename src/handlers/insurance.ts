@@ -15,6 +15,15 @@ export interface Insurance {
   readonly operations: Pick<Handlers<Context>, InsuranceOperation>;
   /** Missing without quotes. */
   readonly markets?: MarketCache;
+  /**
+   * Finds an organization's drug names in memory, and calls `acquireSlot` if it must load them first. Missing without
+   * quotes.
+   */
+  findDrugNames?(
+    org: string,
+    client: Client,
+    acquireSlot: () => Disposable,
+  ): Promise<DrugNamesDocument | undefined>;
   /** Finds a page of a list by county or cost. Throws `Failure`. */
   findPricedPage(context: Context, request: ListRequest): Promise<FoundPage>;
   /** Loads the function that finds the counties for the places named in a search text. */
@@ -25,12 +34,6 @@ export interface Insurance {
 interface MarketCache extends Follower {
   /** Tells the cache that this process has written a declaration, drug lists, or drug names. */
   noteDeclaration(org: string, token: string): void;
-  open(
-    org: string,
-    token: undefined,
-    client: Client,
-    acquireSlot: () => Disposable,
-  ): Promise<{ drugNames(org: string): Promise<{ readonly document: DrugNamesDocument | undefined }> }>;
 }
 
 interface DrugNamesDocument {
