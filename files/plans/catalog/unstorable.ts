@@ -1,13 +1,11 @@
 /** Finds what the API would refuse in a custom value, so that its cell is named before the whole plan is refused. */
 import { count } from '../../../src/lib/count.ts';
 import { isObject, type Json } from '../../../src/lib/json/value.ts';
-import { isCustomName, listShapeFaults } from '../../../src/plan/custom.ts';
+import { isCustomName, listShapeFaults, maxCustomFields, maxCustomItems } from '../../../src/plan/custom.ts';
 import type { Mistake } from '../../../src/plan/types.ts';
-import { maxCustomFields } from './custom-cells.ts';
 import { quote } from './proposals/phrasing.ts';
 
-/** The limits of `Custom` in the contract. */
-const maxListItems = 100;
+/** The limit of `Custom` in the contract. */
 const maxTextLength = 1_000;
 
 /** Completes a sentence about the cell; undefined if the value can be stored. */
@@ -41,7 +39,7 @@ function findOwnFault(value: Json): string | undefined {
   if (typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER)
     return 'is too large for a number. Store it as text';
   if (Array.isArray(value)) {
-    if (value.length > maxListItems) return `has more than ${maxListItems} items`;
+    if (value.length > maxCustomItems) return `has more than ${maxCustomItems} items`;
     return value.some(Array.isArray) ? 'must not have a list as an item' : undefined;
   }
   return isObject(value) ? checkNames(Object.keys(value)) : undefined;

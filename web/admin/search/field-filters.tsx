@@ -1,4 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { isCustomName } from '../../../src/plan/custom.ts';
 import { type Query, toggle } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { Field } from '../../ui/field.tsx';
@@ -9,7 +10,6 @@ import { type Look, showInFormat } from '../console/field-looks.ts';
 import { type Catalog, loadValues, maxFieldValues } from './catalog.ts';
 import {
   describeValue,
-  isFieldName,
   isStructureType,
   listConditions,
   listShownFields,
@@ -45,7 +45,7 @@ export function FieldFilters({ query, catalog }: { readonly query: Query; readon
             <TextBox
               id="another-field"
               label="Another field"
-              read={(text) => (isFieldName(text) ? text : undefined)}
+              read={(text) => (isCustomName(text) ? text : undefined)}
               hint="Enter a name such as starRating."
               onEnter={(name) => change({ field: [...shown, name] })}
             />

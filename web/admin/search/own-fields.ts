@@ -2,9 +2,11 @@
  * Custom fields in the address. `field` lists the columns, `custom` has conditions as the API takes them, and `sort` may
  * be `custom.NAME`.
  */
+
 import { formatNumber, type NumberFormat } from '../../../files/columns/number-format.ts';
 import { readDate, readQuantity } from '../../../files/plans/catalog/custom-cells.ts';
 import { american } from '../../../files/sheets/notation.ts';
+import { isCustomName } from '../../../src/plan/custom.ts';
 import { type CustomCondition, readCondition } from '../../../src/plan/custom-conditions.ts';
 import { type Changes, type Query, toggle } from '../../address/query.ts';
 import { type FindLook, showInFormat, toFindLook } from '../console/field-looks.ts';
@@ -12,8 +14,6 @@ import { type FindLook, showInFormat, toFindLook } from '../console/field-looks.
 const defaultColumns = 3;
 /** The value of `field` once the last column is removed. No field has this name. */
 const noColumns = '-';
-
-export const isFieldName = (text: string): boolean => /^[A-Za-z][\w-]{0,63}$/.test(text);
 
 export const readSortedField = (query: Query): string | undefined =>
   /^-?custom\.(.+)$/.exec(query.get('sort') ?? '')?.[1];
@@ -31,7 +31,7 @@ export const listConditions = (query: Query): CustomCondition[] =>
 export function listShownFields(query: Query, known: Iterable<string>): string[] {
   const chosen = query.has('field') ? query.getAll('field') : [...known].slice(0, defaultColumns);
   const filtered = listConditions(query).map(({ name }) => name);
-  return [...new Set([...chosen, ...filtered, readSortedField(query) ?? ''])].filter(isFieldName);
+  return [...new Set([...chosen, ...filtered, readSortedField(query) ?? ''])].filter(isCustomName);
 }
 
 /** Adds a field, or removes it together with its conditions and its sort. */

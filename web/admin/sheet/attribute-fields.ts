@@ -1,4 +1,5 @@
 /** The rows of "Attributes": texts that are published with a plan. The limits are those of `Attributes` in the contract. */
+import { isCustomName } from '../../../src/plan/custom.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { isVariant } from './columns.ts';
 import { listDetailFields, toEntryField } from './detail-fields.ts';
@@ -7,11 +8,10 @@ import type { Field, Reading } from './field.ts';
 
 const maxAttributes = 100;
 const maxValueLength = 1_000;
-const validName = /^[A-Za-z][\w-]{0,63}$/;
 
 /** Returns why an attribute or a custom field cannot have this name; undefined if it can. */
 export function checkName(name: string): string | undefined {
-  if (validName.test(name)) return undefined;
+  if (isCustomName(name)) return undefined;
   return 'A name begins with a letter, and has up to 64 letters, digits, underscores, and hyphens.';
 }
 

@@ -1,6 +1,6 @@
-/** Adds and removes the fields and items of a `custom`. The limits are those of `Custom` in the contract. */
+/** Adds and removes the fields and items of a `custom`. */
 import { isObject, type Json } from '../../../src/lib/json/value.ts';
-import { listShapeFaults } from '../../../src/plan/custom.ts';
+import { listShapeFaults, maxCustomFields, maxCustomItems } from '../../../src/plan/custom.ts';
 import type { Steps } from '../../../src/plan/custom-text.ts';
 import { labelField, readLabel } from '../../../src/plan/sync-label.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -8,9 +8,6 @@ import { checkName } from './attribute-fields.ts';
 import { type CustomField, planCustomField, toCustomSlot } from './custom-fields.ts';
 import { readAt, toPointer, toSteps, writeAt } from './custom-steps.ts';
 import { applyEdits, type Cell, type Draft, isIn, setCell, type Typo } from './edits.ts';
-
-const maxFields = 100;
-const maxItems = 100;
 
 /** One `custom` of one variant. Variants never share it. */
 export interface Owner {
@@ -58,7 +55,7 @@ export function addCustom(draft: Draft, owner: Owner, steps: Steps, value: Json)
   const outer = readAt(edited, outerSteps);
   let custom: Json;
   if (typeof step === 'number' && Array.isArray(outer)) {
-    if (outer.length >= maxItems) return `A list can have up to ${maxItems} items.`;
+    if (outer.length >= maxCustomItems) return `A list can have up to ${maxCustomItems} items.`;
     custom = writeAt(edited, outerSteps, outer.toSpliced(step, 0, value));
   } else if (typeof step === 'string' && isObject(outer)) {
     const hasLabel =
@@ -76,7 +73,7 @@ export function addCustom(draft: Draft, owner: Owner, steps: Steps, value: Json)
 
 function checkNewName(name: string, taken: readonly string[]): string | undefined {
   if (taken.includes(name)) return 'This field exists already. To give it another type, remove it first.';
-  if (taken.length >= maxFields)
-    return `A plan, a benefit, or an object can have up to ${maxFields} custom fields.`;
+  if (taken.length >= maxCustomFields)
+    return `A plan, a benefit, or an object can have up to ${maxCustomFields} custom fields.`;
   return checkName(name);
 }

@@ -3,13 +3,13 @@
  * accepts the proposal.
  */
 import { count } from '../../../../src/lib/count.ts';
+import { maxCustomFields } from '../../../../src/plan/custom.ts';
 import { ignore } from '../../../columns/corrections.ts';
 import { toBare } from '../../../sheets/doubts.ts';
 import { textOf } from '../../../sheets/row.ts';
 import { toFieldName } from '../../field-name.ts';
 import { isEmpty } from '../cells.ts';
 import { findColumn, parseCustomHeader } from '../columns.ts';
-import { maxCustomFields } from '../custom-cells.ts';
 import { matchDeclared } from '../declared-fields.ts';
 import { parseMeaning, type Target, writeMeaning } from '../meanings.ts';
 import type { CatalogSheet, SheetColumn } from '../sheet.ts';
