@@ -5,6 +5,11 @@ export type Json = null | boolean | number | string | Json[] | JsonObject;
 export type JsonObject = { [name: string]: Json };
 
 export function isObject(value: Json | undefined): value is JsonObject {
+  return isRecord(value);
+}
+
+/** Like `isObject`, for a value that has not been validated. */
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

@@ -1,3 +1,5 @@
+import { isRecord } from '../../lib/json/value.ts';
+
 /** One type of node ("relation") in the indexed tree, such as `benefit`, and how to find such nodes in a document. */
 export interface TreeNode {
   readonly relation: string;
@@ -89,10 +91,6 @@ export function forEachPossibleNode(
       for (const [index, item] of inner.entries()) forEachPossibleNode(node, item, visit, `${at}/${index}`);
     }
   }
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function collect(

@@ -2,12 +2,11 @@
  * What the keywords of a schema for `custom` ask of one value. They mean what they do in JSON Schema, but `format`
  * accepts the dates and times that searches can compare.
  */
+
 import { count } from '../../lib/count.ts';
+import { isRecord } from '../../lib/json/value.ts';
 import { isDate, readTimestamp } from '../text-dates.ts';
 import type { CustomSchema } from './types.ts';
-
-export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const types: Record<CustomSchema['type'], { words: string; has: (value: unknown) => boolean }> = {
   string: { words: 'a string', has: (value) => typeof value === 'string' },

@@ -4,10 +4,11 @@
  * within its list, or to another benefit or service, but it may neither change nor multiply.
  */
 import { canonical } from '../../lib/json/canonical.ts';
+import { isRecord } from '../../lib/json/value.ts';
 import { escapeStep } from '../document/tree.ts';
 import { isLabel, labelField } from '../sync-label.ts';
 import type { Mistake } from '../types.ts';
-import { findUnmetDemand, hasType, isRecord, listBriefly } from './keywords.ts';
+import { findUnmetDemand, hasType, listBriefly } from './keywords.ts';
 import { type CustomSchema, type CustomSchemas, findFieldSchema } from './types.ts';
 
 /** No more misfits are reported for one plan or value. */
