@@ -4,12 +4,13 @@ import { join } from 'node:path';
 import { runCommand } from '../support/command.ts';
 import { openStack, type Stack } from '../support/stack.ts';
 import { expectChangeSets, hasChangeSets } from './change-sets.ts';
-import { request } from './checks.ts';
+import { request, untilComplete } from './checks.ts';
+import { expectCompany, resumeKey } from './company.ts';
 import { expectFacts, hasFacts } from './facts.ts';
 import { importOrg } from './imports.ts';
 import { findFor, type Release } from './releases.ts';
 import { expectSharedIds } from './shared-ids.ts';
-import { restore } from './store.ts';
+import { readLines, restore } from './store.ts';
 
 /** Restores a backup into a new store, on which no process runs yet. */
 export async function restoreBackup(folder: string): Promise<Stack & AsyncDisposable> {
@@ -54,7 +55,7 @@ export async function expectMarketKept(release: Release, backups: string): Promi
   expect(await readMarket((await restored.start('api')).url, release)).toEqual(market);
 }
 
-/** Checks that a release's own backup has its market, its change sets, and its shared IDs. */
+/** Checks that a release's own backup has its market, its change sets, its shared IDs, and its company's data. */
 export async function expectBackupRestores(release: Release): Promise<void> {
   await using stack = await restoreBackup(toBackupPath(release));
   const { url } = await stack.start('api');
@@ -66,4 +67,9 @@ export async function expectBackupRestores(release: Release): Promise<void> {
   await expectChangeSets(url);
   if (hasFacts(release.commit)) await expectFacts(url);
   if (release.format >= 4) await expectSharedIds(url, stack.names);
+  const [{ keySecrets }] = await readLines(release.file);
+  if (keySecrets === undefined) return;
+  await untilComplete(stack);
+  await resumeKey(url, keySecrets);
+  await expectCompany(url, keySecrets);
 }

@@ -3,6 +3,7 @@ import type { Store } from '../../src/store/connection.ts';
 import { send } from '../support/indices.ts';
 import { elasticsearch } from '../support/planbase.ts';
 import { openStack, type Stack } from '../support/stack.ts';
+import type { KeySecrets } from './record/company.ts';
 
 /** A change of a recorded store: one revision of a plan. */
 export interface Change {
@@ -26,6 +27,8 @@ interface Origin {
   /** Name of the commit's library of Redis functions. */
   readonly library: string;
   readonly issuer: string;
+  /** Only in a recording that has what `record/company.ts` writes. */
+  readonly keySecrets?: KeySecrets;
 }
 
 interface Key {
@@ -80,13 +83,17 @@ export async function restore(file: string): Promise<RecordedStore> {
   }
 }
 
-/** Writes a recorded store into an empty Redis and Elasticsearch. */
-async function load(file: string, { redis, names }: Store): Promise<Recording> {
+export async function readLines(file: string): Promise<[Origin, ...Line[]]> {
   const packed = await Bun.file(`${import.meta.dir}/stores/${file}`).bytes();
   const text = new TextDecoder().decode(Bun.gunzipSync(packed));
   const lines = text.trimEnd().split('\n');
   // `record/store.ts` has written the lines.
-  const [origin, ...rest] = lines.map((line) => JSON.parse(line)) as [Origin, ...Line[]];
+  return lines.map((line) => JSON.parse(line)) as [Origin, ...Line[]];
+}
+
+/** Writes a recorded store into an empty Redis and Elasticsearch. */
+async function load(file: string, { redis, names }: Store): Promise<Recording> {
+  const [origin, ...rest] = await readLines(file);
   const recorded = new Names();
   const rename = (index: string) => index.replace(recorded.scope, names.scope);
   const bulk: object[] = [];

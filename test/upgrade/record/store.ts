@@ -5,7 +5,8 @@ import { until } from '../../support/until.ts';
 import { checkOut } from '../check-out.ts';
 import { drugFiles, importOrg, listImports } from '../imports.ts';
 import type { Change, Line } from '../store.ts';
-import { pendingTransaction, writeChangeSets } from './change-sets.ts';
+import { pendingTransaction, type Send, writeChangeSets } from './change-sets.ts';
+import { companyOrg, writeCompany } from './company.ts';
 import { withWriterName, writeFacts } from './facts.ts';
 import { plan } from './plan.ts';
 import { sharingOrgs, writeSharedIds } from './shared-ids.ts';
@@ -48,7 +49,7 @@ const premiums = [
  * Writes a small store with a release's own `./dev`, and records its backup and what Redis and Elasticsearch contain.
  * It has every operation, trimmed and pending changes, removed and moved objects, deleted plans, idempotency keys,
  * transactions, change sets, marks, writers' names, market declarations, drug lists and names, custom fields, IDs that
- * organizations share, and a dead letter of each projection.
+ * organizations share, records of sources, a schema, search keys, and a dead letter of each projection.
  */
 export async function recordStore(commit: string, file: string, backup: string): Promise<void> {
   const checkout = checkOut(commit, env);
@@ -79,7 +80,7 @@ async function record(
   const [elasticsearch] = (addresses.get('ELASTICSEARCH_URLS') ?? '').split(',');
   const api = addresses.get('API_URL');
   const tokens = new Map(
-    sharingOrgs.map((org) => {
+    [...sharingOrgs, companyOrg].map((org) => {
       const scope = 'plans:read plans:write plans:admin';
       return [org, dev('token', '--org', org, '--subject', `writer of ${org}`, '--scope', scope)];
     }),
@@ -155,6 +156,8 @@ async function record(
   await writeSharedIds(write);
   await writeChangeSets(send, settled);
   await writeFacts(send, await withWriterName(dev('token'), folder));
+  const sendAsCompany: Send = (method, path, body, headers) => send(method, path, body, headers, companyOrg);
+  const keySecrets = await writeCompany(sendAsCompany, dev, settled);
 
   // Only the API receives an import's market declarations, so `import --out` cannot record them.
   for (const { files } of listImports(commit)) dev('import', ...files, '--org', importOrg);
@@ -207,7 +210,7 @@ async function record(
   const known = new Set(changes.map(({ revision }) => revision));
   changes.push(...(await readChanges(redis)).filter(({ revision }) => !known.has(revision)));
   const issuer = addresses.get('AUTH_ISSUER') ?? '';
-  const lines: Line[] = [{ commit, library, issuer }, ...changes.map((change) => ({ change }))];
+  const lines: Line[] = [{ commit, library, issuer, keySecrets }, ...changes.map((change) => ({ change }))];
   for (const name of (await redis.keys(key('*'))).sort()) {
     if (/:(lease|commit):/.test(name)) continue;
     const [dump, ttlMs] = await Promise.all([redis.dumpBuffer(name), redis.pttl(name)]);
