@@ -7,7 +7,9 @@ import { everyKind } from '../support/custom.ts';
 import { api, call, instance, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { readProgram } from '../tutorial/examples.ts';
+import { readReleasedPage } from '../tutorial/pages.ts';
 import { releases } from '../upgrade/releases.ts';
+import { isInClone } from '../upgrade/unpack-service.ts';
 import { structure } from './structure.ts';
 
 const tools = process.env['OPENAPI_GENERATOR'];
@@ -57,46 +59,49 @@ test('the client in Java calls every operation', async () => {
   expect(await runCommand(command, { env })).toBe('every operation works\n');
 });
 
-/** By language: a program with a place for writing a plan back, the command that runs it, and that step for a contract without `PlanInput`. */
+/** By language: a program with a place for writing a plan back, and the command that runs it. */
 const writers = {
   java: {
     file: 'UseCustom.java',
     command: ['java', '-cp', `${libraries}${delimiter}classes`],
-    withPlan: 'plans.replacePlan(id, plan).ifMatch(etag).execute();',
   },
   go: {
     file: 'use_custom.go',
     command: ['go', 'run'],
-    withPlan: '_, _, err = plans.ReplacePlan(ctx, id).IfMatch(etag).Plan(*plan).Execute()',
   },
 };
 
-test.each(Object.keys(writers))(
-  "the client in %s writes a plan back by the manual's recipe, with every kind of custom value and structure",
-  (language) => {
-    const recipe = readProgram(readFileSync('docs/store/api.md', 'utf8'), language).program;
-    return expectWriteBack(language, join(top, language), recipe);
-  },
-);
+const guide = 'docs/store/api.md';
 
 test.each(Object.keys(writers))(
+  "the client in %s writes a plan back by the manual's recipe, with every kind of custom value and structure",
+  (language) => expectWriteBack(language, join(top, language), readFileSync(guide, 'utf8')),
+);
+
+test.skipIf(!isInClone(releases.at(-1).commit)).each(Object.keys(writers))(
   "a client in %s that is generated from the last release's contract still writes a plan back",
   async (language) => {
     const folder = join(top, `released-${language}`);
     await build(language, `contracts/released/${releases.at(-1).commit}.yaml`, folder);
-    await expectWriteBack(language, folder, writers[language].withPlan);
+    await expectWriteBack(language, folder, readReleasedPage(guide));
   },
 );
 
 const fields = { ...everyKind, ...structure };
 
-/** @param folder where the compiled client is */
-async function expectWriteBack(language: keyof typeof writers, folder: string, step: string): Promise<void> {
+/**
+ * @param folder where the compiled client is
+ * @param page a page with the recipe for writing a plan back
+ */
+async function expectWriteBack(language: keyof typeof writers, folder: string, page: string): Promise<void> {
   const { file, command } = writers[language];
   const source = join(makeFolder(), file);
   writeFileSync(
     source,
-    readFileSync(`test/generated-clients/${file}`, 'utf8').replace('// WRITE BACK', step),
+    readFileSync(`test/generated-clients/${file}`, 'utf8').replace(
+      '// WRITE BACK',
+      readProgram(page, language).program,
+    ),
   );
   const plan = { ...planNumber(unique()), custom: fields };
   Object.assign(plan.linkedPlanServices[0], { custom: fields });
