@@ -32,9 +32,9 @@ test.each([
 });
 
 test.each([
-  [25, 22_000, 30],
-  [22_000, 0, 21],
-  [22_000, 1_000, 40],
+  [25, 22_000, 50],
+  [22_000, 0, 1],
+  [22_000, 1_000, 20],
 ])('%d new plans beside %d deletions take at most %d requests', async (plans, length, maxRequests) => {
   const deletions = Array.from({ length }, (_, at) => ({ objectId: `P${2 * (length - 1 - at)}` }));
   let requests = 0;
@@ -52,4 +52,17 @@ test.each([
     ids.map((id, at) => (at % 2 === 0 && at < 2 * length ? id : undefined)),
   );
   expect(requests).toBeLessThanOrEqual(maxRequests);
+});
+
+test('while the history lags, new plans do not each search all the writes that it lacks', async () => {
+  // The API looks through those writes page by page, even for the deletions of a single plan.
+  const pages = 40;
+  let requests = 0;
+  const revisions = new Revisions(async (path) => {
+    requests++;
+    const next = Number(new URLSearchParams(path.split('?')[1]).get('cursor')) + 1;
+    return { items: [], cursor: next < pages ? `${next}` : undefined };
+  });
+  for (let at = 0; at < 100; at++) expect(await revisions.findDeletion(`P${at}`)).toBeUndefined();
+  expect(requests).toBeLessThanOrEqual(2 * pages);
 });
