@@ -66,8 +66,10 @@ async function findBase(
   lookup: Lookup,
   rules: Rules,
 ): Promise<Base | Note> {
-  if (stated.revision !== undefined)
-    return await findExportedBase(stated.revision, await lookup.readNewest(), lookup.revisions, rules);
+  if (stated.revision !== undefined) {
+    const stored = { plan: await lookup.readPlan(), revision: lookup.found.revision };
+    return await findExportedBase(stated.revision, stored, lookup.revisions, rules);
+  }
   if (stated.isPublished && isCleanCmsImport(await lookup.readNewest())) return { kind: 'unedited' };
   const record = await lookup.readRecord(filed, rules);
   if (!('text' in record)) return { kind: 'recorded', record };
@@ -146,9 +148,9 @@ class Lookup {
 
   async readRecord(filed: Plan | undefined, { subject }: Rules): Promise<FileRecord | Note> {
     const record = parseRecord(await this.readSources());
-    return (
-      record ??
-      (await deriveRecord(await this.readNewest(), this.revisions, subject, filed && toDigests(filed)))
-    );
+    if (record !== undefined) return record;
+    // Digests are kept for each object, so the merge can reuse those of this one.
+    const newest = { ...(await this.readNewest()), plan: await this.readPlan() };
+    return await deriveRecord(newest, this.revisions, subject, filed && toDigests(filed));
   }
 }

@@ -260,7 +260,8 @@ test('an import waits out an outage during its reads', async () => {
     const [, kind] = /\/v1\/(me|revisions|plans)\b/.exec(url) ?? [];
     return kind && failed.size < failed.add(kind).size ? new Response(null, { status: 502 }) : forward();
   };
-  expect(await run(toLines(brief('a'), brief('b')))).toMatchObject(saying(0, '1 unchanged  1 created'));
+  const lines = toLines(brief('a', { planName: 'Renamed' }), brief('b'));
+  expect(await run(lines, '--replace')).toMatchObject(saying(0, '1 replaced  1 created'));
   expect(failed.size).toBe(3);
 });
 
