@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
 import { readList } from '../../local/api.ts';
+import { atEnd } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
-import { api, token } from '../support/planbase.ts';
+import { api, call, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';
 import { openStack } from '../support/stack.ts';
 
@@ -36,6 +37,17 @@ test('two runs at once pass every step, and leave no plan', async () => {
     expect(output).toMatch(/copay greater than or equal to 1 +1 +1\n/);
   }
   expect(await readList({ url: api, token: await token({ org }) }, '/v1/plans')).toEqual([]);
+});
+
+test("passes although the organization's schemas require custom fields", async () => {
+  const org = `verify-${unique()}.example`;
+  const headers = { authorization: `Bearer ${await token({ org })}` };
+  const custom = { type: 'object', required: ['fee'], properties: { fee: { type: 'number', minimum: 5 } } };
+  const stored = await call('PUT', '/v1/schema', { headers, body: { plan: custom, service: custom } });
+  expect(stored.ok).toBe(true);
+  atEnd(() => call('PUT', '/v1/schema', { headers, body: {} }));
+  const { code, errors } = await verify('--org', org);
+  expect(code, errors).toBe(0);
 });
 
 test('passes although the response to each write is lost once', async () => {
