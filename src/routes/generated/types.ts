@@ -1764,7 +1764,7 @@ export interface components {
             [key: string]: string;
         };
         /**
-         * @description Your own fields. Each is a string, a number, a boolean, an object, a list of plain values, or a list of objects. A path has up to five names and two lists of objects, and only its first name may be `keyword`. A plan can have 5,000 values and objects, including those of its benefits and services. They are never published, and callers without a token do not get them.
+         * @description Your own fields. Each is a string, a number, a boolean, an object, a list of plain values, or a list of objects. A path has up to five names and two lists of objects, and only its first name may be `keyword`. A plan can have 5,000 values and objects, including those of its benefits and services. Callers without a token do not get them, unless their search key shows them.
          * @example {
          *       "starRating": 4.5,
          *       "approvedOn": "2026-08-14",

@@ -48,7 +48,7 @@ export function CustomTable({ editor }: { readonly editor: Editor }) {
             Add a custom field
           </button>
         )}
-        <small class="push">Custom fields are never published.</small>
+        <small class="push">Custom fields are private, unless a search key shows them.</small>
         <Sheet id="add-custom" label={nameForm(target)} done="Cancel">
           <CustomForm editor={editor} target={target} />
         </Sheet>
