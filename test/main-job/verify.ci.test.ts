@@ -45,7 +45,7 @@ test("passes although the organization's schemas require custom fields", async (
   const custom = { type: 'object', required: ['fee'], properties: { fee: { type: 'number', minimum: 5 } } };
   const stored = await call('PUT', '/v1/schema', { headers, body: { plan: custom, service: custom } });
   expect(stored.ok).toBe(true);
-  atEnd(() => call('PUT', '/v1/schema', { headers, body: {} }));
+  atEnd(() => call('PUT', '/v1/schema', { headers: { ...headers, 'if-match': '*' }, body: {} }));
   const { code, errors } = await verify('--org', org);
   expect(code, errors).toBe(0);
 });
