@@ -17,9 +17,8 @@ afterAll(() => engine?.stop());
 
 test.skipIf(!isInClone(lastOfFormat3))('1.7.2 is upgraded, and comes back from the backup', async () => {
   engine = await startEngine(tar);
-  const site = await prepareInstallation(engine, {
-    COMPOSE_FILE: `es-cluster.yml:compose.yml:dev-issuer.yml:redis-replicas.yml:${standIns}`,
-  });
+  const files = `es-cluster.yml:compose.yml:dev-issuer.yml:redis-replicas.yml:${standIns}`;
+  const site = await prepareInstallation(engine, { COMPOSE_FILE: files }, lastOfFormat3);
   const follow = (heading: string, words: string, end = '') =>
     site.shell(readBlock('upgrade-from-1', heading, words).replace('sudo ', '').trimEnd() + end);
   const readWayBack = (words: string) => readBlock('upgrade', 'Go back by the backup', words);

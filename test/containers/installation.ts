@@ -13,10 +13,18 @@ export const api = 'http://127.0.0.1:8080';
 
 export type Installation = ReturnType<typeof openInstallation>;
 
-/** Builds the images, and sets up an installation with one Elasticsearch node and these settings. It starts nothing. */
-export async function prepareInstallation(engine: Engine, settings: Readonly<Record<string, string>>) {
+/**
+ * Builds the images, and sets up an installation with one Elasticsearch node and these settings. It starts nothing.
+ *
+ * @param earlier a commit whose images the test will build, too
+ */
+export async function prepareInstallation(
+  engine: Engine,
+  settings: Readonly<Record<string, string>>,
+  earlier?: string,
+) {
   await placeProject(engine);
-  await buildImages(engine, tar);
+  await buildImages(engine, tar, earlier);
   const site = openInstallation(engine);
   site.save('secrets/elasticsearch_urls', 'http://es01:9200');
   site.set({ ...variables, COMPOSE_PROFILES: '', ...settings });
@@ -89,13 +97,14 @@ function openInstallation(engine: Engine) {
     save: (name: string, text: string) => writeFileSync(toPath(name), text),
     visit: (path: string, address: string) => send(api + path, '--header', `x-forwarded-for: ${address}`),
 
-    /** Edits `.env`. */
+    /** Edits `.env`. A setting that it already has keeps its place. */
     set(values: Readonly<Record<string, string>>): void {
-      const others = read('.env')
-        .split('\n')
-        .filter((line) => !Object.hasOwn(values, line.split('=')[0] ?? ''));
-      const lines = Object.entries(values).map(([name, value]) => `${name}=${value}`);
-      writeFileSync(toPath('.env'), `${[...others, ...lines].join('\n')}\n`);
+      const lines = read('.env').split('\n');
+      for (const [name, value] of Object.entries(values)) {
+        const at = lines.findIndex((line) => line.startsWith(`${name}=`));
+        lines[at < 0 ? lines.length : at] = `${name}=${value}`;
+      }
+      writeFileSync(toPath('.env'), `${lines.join('\n')}\n`);
     },
 
     /** Returns the limit of each server, in bytes. */

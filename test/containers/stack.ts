@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { elasticsearchHome } from '../../local/engines/elasticsearch-home.ts';
 import { openInstance } from '../../local/instance.ts';
+import { runCommand } from '../../local/run-command.ts';
 import { copyCheckout } from '../support/checkout.ts';
+import { unpack } from '../upgrade/unpack-service.ts';
 import type { Engine } from './engine.ts';
 
 const projectRoot = join(import.meta.dir, '..', '..');
@@ -22,12 +24,13 @@ export const variables: Readonly<Record<string, string>> = {
 /** The images of the compose files, by their target in images/Dockerfile. */
 const replacementImages: Readonly<Record<string, string>> = {
   bun: `oven/bun:${variables['BUN_VERSION']}-slim`,
+  // These two build on the first. After any other build, Docker would read all of its packages again.
+  jaeger: `jaegertracing/jaeger:${variables['JAEGER_VERSION']}`,
+  kibana: `docker.elastic.co/kibana/kibana:${variables['ELASTIC_VERSION']}`,
   redis: `redis:${variables['REDIS_VERSION']}`,
   rabbitmq: `rabbitmq:${variables['RABBITMQ_VERSION']}-management`,
   nginx: `nginx:${variables['NGINX_VERSION']}`,
   prometheus: `prom/prometheus:${variables['PROMETHEUS_VERSION']}`,
-  jaeger: `jaegertracing/jaeger:${variables['JAEGER_VERSION']}`,
-  kibana: `docker.elastic.co/kibana/kibana:${variables['ELASTIC_VERSION']}`,
   elasticsearch: `docker.elastic.co/elasticsearch/elasticsearch:${variables['ELASTIC_VERSION']}`,
 };
 
@@ -49,15 +52,19 @@ export async function placeProject(engine: Engine): Promise<void> {
   writeFileSync(join(target, 'compose', 'secrets', 'elasticsearch_urls'), urls);
 }
 
-/** Builds the replacement images from the engine's own root file system, and the images of the project. */
-export async function buildImages(engine: Engine, tar: string): Promise<void> {
+/**
+ * Builds the replacement images from the engine's own root file system, and the images of the project.
+ *
+ * @param earlier a commit whose images will be built later, and need the packages of its own lock file
+ */
+export async function buildImages(engine: Engine, tar: string, earlier?: string): Promise<void> {
   const context = join(engine.root, 'images');
   cpSync(images, context, { recursive: true });
   cpSync(process.execPath, join(context, 'bun'));
   cpSync(elasticsearchHome(openInstance('test', process.env)), join(context, 'elasticsearch'), {
     recursive: true,
   });
-  fetchPackages(context);
+  await fetchPackages(context, earlier);
   await engine.run(['ln', '--symbolic', '/images/fetched/node_modules', '/planbase/node_modules']);
   await engine.run(['docker', 'import', '-', 'planbase-test/base'], { input: tar });
   for (const [target, tag] of Object.entries(replacementImages)) {
@@ -78,16 +85,22 @@ export async function buildImages(engine: Engine, tar: string): Promise<void> {
 }
 
 /** Downloads the packages of package-lock.json for an installation without a network. */
-function fetchPackages(context: string): void {
+async function fetchPackages(context: string, earlier?: string): Promise<void> {
+  const files = ['package.json', 'package-lock.json'];
+  const install = (cwd: string, ...options: string[]) =>
+    runCommand([process.execPath, 'install', '--frozen-lockfile', '--ignore-scripts', ...options], {
+      cwd,
+      env: { BUN_INSTALL_CACHE_DIR: join(context, 'packages') },
+    });
   const folder = join(context, 'fetched');
   mkdirSync(folder);
-  for (const file of ['package.json', 'package-lock.json'])
-    cpSync(join(projectRoot, file), join(folder, file));
-  const install = Bun.spawnSync([process.execPath, 'install', '--frozen-lockfile', '--ignore-scripts'], {
-    cwd: folder,
-    env: { ...process.env, BUN_INSTALL_CACHE_DIR: join(context, 'packages') },
-  });
-  if (install.exitCode !== 0) throw new Error(`bun install failed: ${install.stderr}`);
+  for (const file of files) cpSync(join(projectRoot, file), join(folder, file));
+  await install(folder);
+  if (earlier === undefined) return;
+  const earlierFolder = join(context, 'fetched-earlier');
+  mkdirSync(earlierFolder);
+  await unpack(earlier, earlierFolder, files);
+  await install(earlierFolder, '--production');
 }
 
 /** Runs `docker compose` with the development provider and the override. */
