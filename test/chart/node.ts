@@ -4,7 +4,8 @@ import type { ControlPlane } from './control-plane.ts';
 
 /**
  * Stands in for the scheduler and the kubelet of one namespace: it starts each pod that the API server has admitted,
- * reports its probes and its end, and stops it with SIGTERM. It restarts nothing. It is stopped `atEnd`.
+ * reports its probes and its end, and stops it with SIGTERM after its `preStop` sleep. It restarts nothing. It is
+ * stopped `atEnd`.
  *
  * @param images by image, the project folder that it stands for
  */
@@ -20,6 +21,8 @@ export function startNode({ call }: ControlPlane, namespace: string, images: Rec
     events,
     /** Returns the processes of a component, including those that have ended. */
     list: (component: string) => [...started.values()].filter((each) => each.component === component),
+    /** Waits until every process that has started so far has ended. */
+    untilAllHaveEnded: () => Promise.all([...started.values()].map(({ child }) => child.exited)),
     async readSecret(name: string) {
       const { data } = await call('GET', `${base}/secrets/${name}`);
       return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, atob(value)]));
@@ -42,7 +45,7 @@ export function startNode({ call }: ControlPlane, namespace: string, images: Rec
 
   async function sync(pod) {
     const { name, uid, labels, deletionTimestamp } = pod.metadata;
-    const [{ image, startupProbe, livenessProbe, readinessProbe }] = pod.spec.containers;
+    const [{ image, startupProbe, livenessProbe, readinessProbe, lifecycle }] = pod.spec.containers;
     const address = `${base}/pods/${name}`;
     if (!started.has(uid)) {
       const component = labels['app.kubernetes.io/component'];
@@ -57,7 +60,8 @@ export function startNode({ call }: ControlPlane, namespace: string, images: Rec
     if (deletionTimestamp && hasEnded) return call('DELETE', `${address}?gracePeriodSeconds=0`);
     if (deletionTimestamp && !own.isStopping) {
       own.isStopping = true;
-      own.child.kill('SIGTERM');
+      const sleepMs = (lifecycle?.preStop.sleep.seconds ?? 0) * 1000;
+      void Bun.sleep(sleepMs).then(() => own.child.kill('SIGTERM'));
     }
     const passes = async ({ httpGet }) => (await fetch(own.url + httpGet.path).catch(() => undefined))?.ok;
     const probes = [startupProbe, livenessProbe, readinessProbe].filter(Boolean);
@@ -83,7 +87,7 @@ export function startNode({ call }: ControlPlane, namespace: string, images: Rec
     isStopped = true;
     await running;
     for (const { child } of started.values()) child.kill('SIGKILL');
-    await Promise.all([...started.values()].map(({ child }) => child.exited));
+    await node.untilAllHaveEnded();
   });
   return node;
 }

@@ -62,31 +62,40 @@ export async function prepareRelease(images: Readonly<Record<string, string>> = 
       AUTH_ISSUER: process.env['AUTH_ISSUER'],
       NAME_PREFIX: stack.names.scope,
     },
+    api: { replicas: 1, drainSeconds: 1 },
     ...Object.fromEntries(
-      ['api', 'relay', 'searchConsumer', 'historyConsumer'].map((role) => [role, { replicas: 1 }]),
+      ['relay', 'searchConsumer', 'historyConsumer'].map((role) => [role, { replicas: 1 }]),
     ),
     backup: { enabled: true, claimName: 'backups' },
   };
   const release = ['planbase', chart, '--values', example('operators'), '--wait'];
 
   async function helm(args: readonly string[], given?: object) {
-    const ran = await cluster.helm([...args, '--namespace', 'plans', '--timeout', '2m'], given);
+    const ran = await cluster.helm([...args, '--namespace', 'plans', '--timeout', '5m'], given);
     expect(ran).toMatchObject({ code: 0 });
     return ran;
   }
 
-  /** As `kubectl create job --from=cronjob/…`, with other arguments if they are given. */
-  async function runCronJob(component: string, args?: readonly string[]) {
+  /**
+   * As `kubectl create job --from=cronjob/…`, with other arguments and another image if they are given. Returns the
+   * output, and throws with it if the job fails.
+   */
+  async function runCronJob(component: string, args?: readonly string[], image?: string): Promise<string> {
     const base = '/apis/batch/v1/namespaces/plans';
     const { spec } = await cluster.call('GET', `${base}/cronjobs/planbase-${component}`);
-    if (args !== undefined) spec.jobTemplate.spec.template.spec.containers[0].args = args;
+    const [container] = spec.jobTemplate.spec.template.spec.containers;
+    Object.assign(container, { args: args ?? container.args, image: image ?? container.image });
+    // Another attempt would be mistaken for the next job.
+    spec.jobTemplate.spec.backoffLimit = 0;
     const before = node.list(component).length;
     await cluster.call('POST', `${base}/jobs`, {
       ...spec.jobTemplate,
       metadata: { generateName: component },
     });
     await until(`${component} starts`, 60_000, async () => node.list(component).length > before);
-    expect(await node.list(component)[before].child.exited).toBe(0);
+    const { child, output } = node.list(component)[before];
+    if ((await child.exited) !== 0) throw new Error(`${component} failed: ${await output}`);
+    return output;
   }
 
   return { stack, password, cluster, node, values, release, helm, runCronJob };
