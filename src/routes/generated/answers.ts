@@ -1868,6 +1868,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [
         { name: 'x-elastic-product', required: false, check: checks.checkNextLink },
         { name: 'warning', required: false, check: checks.checkNextLink },
+        { name: 'cache-status', required: false, check: checks.checkSearchCacheStatus },
       ],
       content: { 'application/json': checks.checkPlanFields, 'application/vnd.elasticsearch+json': checks.checkPlanFields },
     },
@@ -1942,6 +1943,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [
         { name: 'x-elastic-product', required: false, check: checks.checkNextLink },
         { name: 'warning', required: false, check: checks.checkNextLink },
+        { name: 'cache-status', required: false, check: checks.checkSearchCacheStatus },
       ],
       content: { 'application/json': checks.checkPlanFields, 'application/vnd.elasticsearch+json': checks.checkPlanFields },
     },

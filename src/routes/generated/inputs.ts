@@ -463,6 +463,7 @@ export const findPlanFieldsInput = {
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'cache-control', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCacheControl },
     { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanFieldsRequest, 'application/vnd.elasticsearch+json': checks.checkPlanFieldsRequest }, maxBytes: 131072, bulk: 'POST /v1/imports' },
@@ -474,6 +475,7 @@ export const listPlanFieldsInput = {
     { in: 'query', name: 'filter_path', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFilterPath },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'header', name: 'cache-control', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCacheControl },
     { in: 'header', name: 'organization', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEncodedOrg },
   ],
 } as const;

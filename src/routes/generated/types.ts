@@ -6564,6 +6564,7 @@ export interface components {
             headers: {
                 "X-Elastic-Product": components["headers"]["ElasticProduct"];
                 Warning: components["headers"]["ElasticWarning"];
+                "Cache-Status": components["headers"]["SearchCacheStatus"];
                 [name: string]: unknown;
             };
             content: {
@@ -8735,6 +8736,11 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /**
+                 * @description Send `no-cache` or `max-age=0` to bypass the server's cache. Other directives are ignored.
+                 * @example no-cache
+                 */
+                "Cache-Control"?: components["parameters"]["CacheControl"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];
             };
@@ -8769,6 +8775,11 @@ export interface operations {
                  * @example 1511222400000000
                  */
                 "Change-Token"?: components["parameters"]["ChangeToken"];
+                /**
+                 * @description Send `no-cache` or `max-age=0` to bypass the server's cache. Other directives are ignored.
+                 * @example no-cache
+                 */
+                "Cache-Control"?: components["parameters"]["CacheControl"];
                 /** @description Answers the request as for a member of this organization. An ID is unique only in its organization, so with `plans:admin`, send this header to say whose plan you mean. Other callers may name only their own organization. Percent-encode `%` and all characters outside ASCII, as UTF-8. */
                 Organization?: components["parameters"]["Organization"];
             };

@@ -42,11 +42,14 @@ async function expectNeverKept(headers, question, disturb?) {
 
 const asLines = { ...ours.headers, 'content-type': 'application/x-ndjson' };
 const createdBefore = (lte) => ({ range: { creationDate: { lte } } });
+const customFields = ['/v1/elastic/plans/_field_caps?fields=custom.*', undefined];
 
 test.each([
   toSearch({ query: createdBefore('now/d') }),
   ['/v1/elastic/plans/_search?filter_path=hits.total&pretty', undefined],
   ['/v1/elastic/plans/_count', undefined],
+  customFields,
+  ['/v1/elastic/plans/_field_caps', { fields: 'custom.*' }],
   ['/v1/elastic/_msearch', toLines([{}, { size: 0 }])],
   ['/v1/search', {}],
   ['/v1/plans?q=cedar', undefined],
@@ -104,6 +107,7 @@ test("neither answers nor counts are kept if a key's filter has an exact now", a
   const exact = await addKey(ours, { plans: createdBefore('now'), fields: ['custom'] });
   for (let count = 0; count < 3; count++)
     expect((await listSearches(exact.headers, byStatus)).map(isCount).sort()).toEqual([false, true]);
+  await expectNeverKept(exact.headers, customFields);
   await untilHit((await addKey(ours, { plans: createdBefore('now/d') })).headers, toSearch({}));
 });
 
