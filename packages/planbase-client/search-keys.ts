@@ -17,13 +17,13 @@ export class SearchKeys {
   }
 
   /** Reports what a key would show, and creates nothing. */
-  preview(key: Schemas['NewSearchKey'], settings?: Settings): Promise<Schemas['SearchKeyPreview']> {
+  preview(key: Schemas['SearchKeyRequest'], settings?: Settings): Promise<Schemas['SearchKeyPreview']> {
     const params = { query: { isDryRun: true } };
     return take(this.#http.POST('/v1/search-keys', { ...pickOptions(settings), params, body: key }));
   }
 
   /** Only this result has the key's secret. */
-  async create(key: Schemas['NewSearchKey'], settings?: Settings): Promise<Schemas['CreatedSearchKey']> {
+  async create(key: Schemas['SearchKeyRequest'], settings?: Settings): Promise<Schemas['CreatedSearchKey']> {
     const created = await take(this.#http.POST('/v1/search-keys', { ...pickOptions(settings), body: key }));
     // The cast is safe, because only a dry run has another result.
     return created as Schemas['CreatedSearchKey'];

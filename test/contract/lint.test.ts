@@ -33,3 +33,9 @@ test('every number has a format or a small maximum, by which clients in Java, C#
   });
   expect(unclear).toEqual([]);
 });
+
+test("no schema has a name that a client in Go gives to another schema's constructor or wrapper", () => {
+  const names = Object.keys(JSON.parse(contract).components.schemas);
+  const taken = names.flatMap((name) => [`New${name}`, `New${name}WithDefaults`, `Nullable${name}`]);
+  expect(names.filter((name) => taken.includes(name))).toEqual([]);
+});

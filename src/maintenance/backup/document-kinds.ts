@@ -1,5 +1,5 @@
 /** What a restore must know about each kind of an organization's documents (`src/store/documents.ts`). */
-import { type Check, checkCustomSchemas, checkNewSearchKey } from '../../routes/generated/validators.js';
+import { type Check, checkCustomSchemas, checkSearchKeyRequest } from '../../routes/generated/validators.js';
 import { schemaKind } from '../../store/schemas.ts';
 import type { StoredKey } from '../../store/search-keys.ts';
 
@@ -15,7 +15,7 @@ const searchKey: DocumentKind = {
   check(key) {
     // The cast is safe, because every version stores these three properties.
     const { createdAt: _at, createdBy: _by, confirmed: _confirmed, ...requested } = key as StoredKey;
-    return checkNewSearchKey(requested);
+    return checkSearchKeyRequest(requested);
   },
   // The key may have been revoked after the backup, so it comes back suspended.
   toRestored: (json) => JSON.stringify({ ...JSON.parse(json), confirmed: 0 } satisfies StoredKey),

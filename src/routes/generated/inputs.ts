@@ -875,7 +875,7 @@ export const createSearchKeyInput = {
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkListPlansQueryIsHsaEligibleOnly },
   ],
-  requestBody: { content: { 'application/json': checks.checkNewSearchKey }, maxBytes: 16384, bulk: 'POST /v1/imports' },
+  requestBody: { content: { 'application/json': checks.checkSearchKeyRequest }, maxBytes: 16384, bulk: 'POST /v1/imports' },
 } as const;
 
 export const resumeSearchKeyInput = {

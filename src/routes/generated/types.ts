@@ -2092,7 +2092,7 @@ export interface components {
          * @example Dropped /benefits/0/text, because the price beside it differs. To keep a text, send one that agrees with its price.
          */
         WriteWarning: string;
-        NewSearchKey: {
+        SearchKeyRequest: {
             /** @description Who or what has the key. */
             name: string;
             /** @description The plans that the key shows, as a query of `/v1/elastic` that compares whole values: `term`, `terms`, `ids`, `range`, `prefix`, and `exists`, within `bool` and `nested`. It may use `now`, and fields that the key hides. `{"match_all":{}}` shows all plans, including drafts. */
@@ -10882,7 +10882,7 @@ export interface operations {
                  *       ]
                  *     }
                  */
-                "application/json": components["schemas"]["NewSearchKey"];
+                "application/json": components["schemas"]["SearchKeyRequest"];
             };
         };
         responses: {

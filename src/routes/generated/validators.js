@@ -11120,122 +11120,6 @@ function validate2456(data, { instancePath = "", parentData, parentDataProperty,
   validate2456.errors = vErrors;
   return errors === 0;
 }
-var checkNewSearchKey = validate2457;
-function validate2457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (data && typeof data == "object" && !Array.isArray(data)) {
-    if (data.name === undefined || !func5.call(data, "name")) {
-      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" });
-    }
-    if (data.plans === undefined || !func5.call(data, "plans")) {
-      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "plans" }, message: "must have required property '" + "plans" + "'" });
-    }
-    if (data.fields === undefined || !func5.call(data, "fields")) {
-      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "fields" }, message: "must have required property '" + "fields" + "'" });
-    }
-    for (const key0 of Object.keys(data)) {
-      if (!(key0 === "name" || key0 === "plans" || key0 === "fields" || key0 === "requestsPerAddress" || key0 === "expiresAt")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["name", "plans", "fields", "requestsPerAddress", "expiresAt"] }, message: "must NOT have additional properties" });
-      }
-    }
-    if (data.name !== undefined && func5.call(data, "name")) {
-      let data0 = data.name;
-      if (typeof data0 === "string") {
-        if (data0.length > 100 && func0(data0) > 100) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "maxLength", params: { limit: 100 }, message: "must NOT have more than 100 characters" });
-        }
-        if (data0.length < 2 && func0(data0) < 1) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "type", params: { type: "string" }, message: "must be string" });
-      }
-    }
-    if (data.plans !== undefined && func5.call(data, "plans")) {
-      let data1 = data.plans;
-      if (data1 && typeof data1 == "object" && !Array.isArray(data1)) {} else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/plans", keyword: "type", params: { type: "object" }, message: "must be object" });
-      }
-    }
-    if (data.fields !== undefined && func5.call(data, "fields")) {
-      let data2 = data.fields;
-      const _errs10 = errors;
-      let valid2 = true;
-      const _errs11 = errors;
-      if (Array.isArray(data2)) {
-        if (data2.length < 201) {
-          errors = (vErrors ??= []).push({});
-        }
-      }
-      var _valid0 = _errs11 === errors;
-      errors = _errs10;
-      if (vErrors !== null) {
-        if (_errs10) {
-          vErrors.length = _errs10;
-        } else {
-          vErrors = null;
-        }
-      }
-      if (!_valid0) {
-        const _errs12 = errors;
-        if (Array.isArray(data2)) {
-          const len0 = data2.length;
-          for (let i0 = 0;i0 < len0; i0++) {
-            let data3 = data2[i0];
-            if (typeof data3 === "string") {
-              if (data3.length > 200 && func0(data3) > 200) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "maxLength", params: { limit: 200 }, message: "must NOT have more than 200 characters" });
-              }
-            } else {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
-            }
-          }
-        }
-        var _valid0 = _errs12 === errors;
-        valid2 = _valid0;
-      }
-      if (!valid2) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
-      }
-      if (Array.isArray(data2)) {
-        if (data2.length > 200) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields", keyword: "maxItems", params: { limit: 200 }, message: "must NOT have more than 200 items" });
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields", keyword: "type", params: { type: "array" }, message: "must be array" });
-      }
-    }
-    if (data.requestsPerAddress !== undefined && func5.call(data, "requestsPerAddress")) {
-      let data4 = data.requestsPerAddress;
-      if (!(typeof data4 == "number" && (!(data4 % 1) && !isNaN(data4)) && isFinite(data4))) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/requestsPerAddress", keyword: "type", params: { type: "integer" }, message: "must be integer" });
-      }
-      if (typeof data4 == "number" && isFinite(data4)) {
-        if (data4 > 1e9 || isNaN(data4)) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/requestsPerAddress", keyword: "maximum", params: { comparison: "<=", limit: 1e9 }, message: "must be <= 1000000000" });
-        }
-        if (data4 < 1 || isNaN(data4)) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/requestsPerAddress", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
-        }
-      }
-    }
-    if (data.expiresAt !== undefined && func5.call(data, "expiresAt")) {
-      let data5 = data.expiresAt;
-      if (typeof data5 === "string") {
-        if (!formats2.validate(data5)) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/expiresAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/expiresAt", keyword: "type", params: { type: "string" }, message: "must be string" });
-      }
-    }
-  } else {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
-  }
-  validate2457.errors = vErrors;
-  return errors === 0;
-}
 var checkNextLink = validate2347;
 function validate2347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -11246,8 +11130,8 @@ function validate2347(data, { instancePath = "", parentData, parentDataProperty,
   validate2347.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate2458;
-function validate2458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate2457;
+function validate2457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11263,10 +11147,10 @@ function validate2458(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2458.errors = vErrors;
+  validate2457.errors = vErrors;
   return errors === 0;
 }
-var checkOpenedSnapshot = validate2459;
+var checkOpenedSnapshot = validate2458;
 function validate2148(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -11405,7 +11289,7 @@ function validate2147(data, { instancePath = "", parentData, parentDataProperty,
   validate2147.errors = vErrors;
   return errors === 0;
 }
-function validate2460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11429,21 +11313,21 @@ function validate2460(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2460.errors = vErrors;
-  return errors === 0;
-}
-function validate2459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2460(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2460.errors : append(vErrors, validate2460.errors);
-    errors = vErrors.length;
-  }
   validate2459.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate2463;
-function validate2463(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2459(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2459.errors : append(vErrors, validate2459.errors);
+    errors = vErrors.length;
+  }
+  validate2458.errors = vErrors;
+  return errors === 0;
+}
+var checkOrg = validate2462;
+function validate2462(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11459,14 +11343,14 @@ function validate2463(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2463.errors = vErrors;
+  validate2462.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate2464;
+var checkPipeline = validate2463;
 var schema895 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "elasticsearch": { "type": "object", "additionalProperties": false, "required": ["nodes"], "properties": { "nodes": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["address", "isUp"], "properties": { "address": { "type": "string" }, "name": { "type": "string" }, "isUp": { "type": "boolean" }, "reason": { "type": "string" } } } }, "health": { "type": "string", "enum": ["green", "yellow", "red"] } } }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
 var schema899 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern257 = new RegExp("^[0-9]{1,16}$", "u");
-function validate2465(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12500,20 +12384,20 @@ function validate2465(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2465.errors = vErrors;
-  return errors === 0;
-}
-function validate2464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2465(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2465.errors : append(vErrors, validate2465.errors);
-    errors = vErrors.length;
-  }
   validate2464.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate2467;
+function validate2463(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2464(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2464.errors : append(vErrors, validate2464.errors);
+    errors = vErrors.length;
+  }
+  validate2463.errors = vErrors;
+  return errors === 0;
+}
+var checkPlaces = validate2466;
 function validate387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -12626,7 +12510,7 @@ function validate387(data, { instancePath = "", parentData, parentDataProperty, 
   validate387.errors = vErrors;
   return errors === 0;
 }
-function validate2468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12690,21 +12574,21 @@ function validate2468(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2468.errors = vErrors;
-  return errors === 0;
-}
-function validate2467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2468(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2468.errors : append(vErrors, validate2468.errors);
-    errors = vErrors.length;
-  }
   validate2467.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate2471;
-function validate2472(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2466(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2467(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2467.errors : append(vErrors, validate2467.errors);
+    errors = vErrors.length;
+  }
+  validate2466.errors = vErrors;
+  return errors === 0;
+}
+var checkPlan = validate2470;
+function validate2471(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13254,21 +13138,21 @@ function validate2472(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2472.errors = vErrors;
-  return errors === 0;
-}
-function validate2471(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2472(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2472.errors : append(vErrors, validate2472.errors);
-    errors = vErrors.length;
-  }
   validate2471.errors = vErrors;
   return errors === 0;
 }
-var checkPlanFields = validate2479;
-function validate2480(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2470(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2471(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2471.errors : append(vErrors, validate2471.errors);
+    errors = vErrors.length;
+  }
+  validate2470.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanFields = validate2478;
+function validate2479(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13347,30 +13231,30 @@ function validate2480(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2480.errors = vErrors;
-  return errors === 0;
-}
-function validate2479(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2480(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2480.errors : append(vErrors, validate2480.errors);
-    errors = vErrors.length;
-  }
   validate2479.errors = vErrors;
   return errors === 0;
 }
-var checkPlanFieldsRequest = validate2482;
-function validate2482(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2478(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2479(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2479.errors : append(vErrors, validate2479.errors);
+    errors = vErrors.length;
+  }
+  validate2478.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanFieldsRequest = validate2481;
+function validate2481(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2482.errors = vErrors;
+  validate2481.errors = vErrors;
   return errors === 0;
 }
-var checkPlanInput = validate2483;
+var checkPlanInput = validate2482;
 var schema237 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "planCostShares"], "x-unknown-property-words": 'put your own properties in "custom"', "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShareInput" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanServiceInput" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/BenefitInput" } } }, "custom": { "$ref": "#/$defs/Custom" } } };
 var schema238 = { "type": "object", "additionalProperties": false, "required": ["deductible"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
 function validate129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -14069,7 +13953,7 @@ function validate139(data, { instancePath = "", parentData, parentDataProperty, 
   validate139.errors = vErrors;
   return errors === 0;
 }
-function validate2484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14607,21 +14491,21 @@ function validate2484(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2484.errors = vErrors;
-  return errors === 0;
-}
-function validate2483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2484(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2484.errors : append(vErrors, validate2484.errors);
-    errors = vErrors.length;
-  }
   validate2483.errors = vErrors;
   return errors === 0;
 }
-var checkPlanLookup = validate2491;
-function validate2491(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2482(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2483(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2483.errors : append(vErrors, validate2483.errors);
+    errors = vErrors.length;
+  }
+  validate2482.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanLookup = validate2490;
+function validate2490(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14664,11 +14548,11 @@ function validate2491(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2491.errors = vErrors;
+  validate2490.errors = vErrors;
   return errors === 0;
 }
-var checkPlanLookups = validate2492;
-function validate2493(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanLookups = validate2491;
+function validate2492(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14729,31 +14613,31 @@ function validate2493(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2493.errors = vErrors;
-  return errors === 0;
-}
-function validate2492(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2493(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2493.errors : append(vErrors, validate2493.errors);
-    errors = vErrors.length;
-  }
   validate2492.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate2495;
-function validate2495(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2491(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2492(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2492.errors : append(vErrors, validate2492.errors);
+    errors = vErrors.length;
+  }
+  validate2491.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanMerge = validate2494;
+function validate2494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2495.errors = vErrors;
+  validate2494.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate2496;
-function validate2497(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate2495;
+function validate2496(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -14825,20 +14709,20 @@ function validate2497(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate2497.errors = vErrors;
-  return errors === 0;
-}
-function validate2496(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2497(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2497.errors : append(vErrors, validate2497.errors);
-    errors = vErrors.length;
-  }
   validate2496.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate2504;
+function validate2495(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2496(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2496.errors : append(vErrors, validate2496.errors);
+    errors = vErrors.length;
+  }
+  validate2495.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanPage = validate2503;
 var schema708 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
 function validate366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -15701,7 +15585,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
   validate369.errors = vErrors;
   return errors === 0;
 }
-function validate2505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16279,20 +16163,20 @@ function validate2505(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2505.errors = vErrors;
-  return errors === 0;
-}
-function validate2504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2505(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2505.errors : append(vErrors, validate2505.errors);
-    errors = vErrors.length;
-  }
   validate2504.errors = vErrors;
   return errors === 0;
 }
-var checkPlanRevisionPage = validate2509;
+function validate2503(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2504(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2504.errors : append(vErrors, validate2504.errors);
+    errors = vErrors.length;
+  }
+  validate2503.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanRevisionPage = validate2508;
 var schema811 = { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "operation", "at", "actor", "_org"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" }, "sources": { "$ref": "#/$defs/Sources" }, "changes": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/ValueChange" } } }, "isComplete": { "type": "boolean" }, "changesUnknown": { "type": "string" } } };
 var schema787 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
 var pattern131 = new RegExp("^[a-z][a-z-]{0,31}$", "u");
@@ -16557,7 +16441,7 @@ function validate413(data, { instancePath = "", parentData, parentDataProperty, 
   validate413.errors = vErrors;
   return errors === 0;
 }
-function validate2510(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2509(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16621,31 +16505,31 @@ function validate2510(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2510.errors = vErrors;
-  return errors === 0;
-}
-function validate2509(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2510(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2510.errors : append(vErrors, validate2510.errors);
-    errors = vErrors.length;
-  }
   validate2509.errors = vErrors;
   return errors === 0;
 }
-var checkPlanSearch = validate2513;
-function validate2513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2508(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2509(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2509.errors : append(vErrors, validate2509.errors);
+    errors = vErrors.length;
+  }
+  validate2508.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanSearch = validate2512;
+function validate2512(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2513.errors = vErrors;
+  validate2512.errors = vErrors;
   return errors === 0;
 }
-var checkPlanSearchCount = validate2514;
-function validate2515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanSearchCount = validate2513;
+function validate2514(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16675,30 +16559,30 @@ function validate2515(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2515.errors = vErrors;
-  return errors === 0;
-}
-function validate2514(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2515(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2515.errors : append(vErrors, validate2515.errors);
-    errors = vErrors.length;
-  }
   validate2514.errors = vErrors;
   return errors === 0;
 }
-var checkPlanSearchLines = validate2518;
-function validate2518(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2514(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2514.errors : append(vErrors, validate2514.errors);
+    errors = vErrors.length;
+  }
+  validate2513.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanSearchLines = validate2517;
+function validate2517(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2518.errors = vErrors;
+  validate2517.errors = vErrors;
   return errors === 0;
 }
-var checkPlanSearchResult = validate2519;
+var checkPlanSearchResult = validate2518;
 var schema1533 = { "type": "object", "required": ["hits"], "properties": { "total": { "$ref": "#/$defs/SearchTotal" }, "max_score": { "type": ["number", "null"] }, "hits": { "type": "array", "items": { "$ref": "#/$defs/PlanSearchHit" } } } };
 var schema1534 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
 var schema1535 = { "type": "object", "required": ["_index", "_id", "_version"], "properties": { "_index": { "type": "string" }, "_id": { "$ref": "#/$defs/ObjectId" }, "_version": { "type": "integer" }, "_score": { "type": ["number", "null"] }, "_source": { "type": "object", "additionalProperties": true }, "sort": { "type": "array", "items": {} }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "inner_hits": { "type": "object", "additionalProperties": true }, "fields": { "type": "object", "additionalProperties": { "type": "array", "items": {} } } } };
@@ -16874,7 +16758,7 @@ function validate2151(data, { instancePath = "", parentData, parentDataProperty,
   validate2151.errors = vErrors;
   return errors === 0;
 }
-function validate2520(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2519(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16937,21 +16821,21 @@ function validate2520(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2520.errors = vErrors;
-  return errors === 0;
-}
-function validate2519(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2520(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2520.errors : append(vErrors, validate2520.errors);
-    errors = vErrors.length;
-  }
   validate2519.errors = vErrors;
   return errors === 0;
 }
-var checkPlanSearchResults = validate2524;
-function validate2524(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2518(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2519(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2519.errors : append(vErrors, validate2519.errors);
+    errors = vErrors.length;
+  }
+  validate2518.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanSearchResults = validate2523;
+function validate2523(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16984,11 +16868,11 @@ function validate2524(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2524.errors = vErrors;
+  validate2523.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate2525;
-function validate2525(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPosition = validate2524;
+function validate2524(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -16998,10 +16882,10 @@ function validate2525(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2525.errors = vErrors;
+  validate2524.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate2526;
+var checkProblem = validate2525;
 var formats16 = require_formats().fullFormats.uri;
 function validate178(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -17061,7 +16945,7 @@ function validate178(data, { instancePath = "", parentData, parentDataProperty, 
   validate178.errors = vErrors;
   return errors === 0;
 }
-function validate2527(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2526(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17225,20 +17109,20 @@ function validate2527(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2527.errors = vErrors;
-  return errors === 0;
-}
-function validate2526(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2527(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2527.errors : append(vErrors, validate2527.errors);
-    errors = vErrors.length;
-  }
   validate2526.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate2530;
+function validate2525(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2526(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2526.errors : append(vErrors, validate2526.errors);
+    errors = vErrors.length;
+  }
+  validate2525.errors = vErrors;
+  return errors === 0;
+}
+var checkQuote = validate2529;
 var schema497 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema434 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
 var schema499 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
@@ -18935,7 +18819,7 @@ function validate300(data, { instancePath = "", parentData, parentDataProperty, 
   validate300.errors = vErrors;
   return errors === 0;
 }
-function validate2531(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19843,20 +19727,20 @@ function validate2531(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2531.errors = vErrors;
-  return errors === 0;
-}
-function validate2530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2531(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2531.errors : append(vErrors, validate2531.errors);
-    errors = vErrors.length;
-  }
   validate2530.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate2541;
+function validate2529(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2530(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2530.errors : append(vErrors, validate2530.errors);
+    errors = vErrors.length;
+  }
+  validate2529.errors = vErrors;
+  return errors === 0;
+}
+var checkQuoteRequest = validate2540;
 var schema427 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
 var schema433 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
 var schema435 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
@@ -20112,7 +19996,7 @@ function validate245(data, { instancePath = "", parentData, parentDataProperty, 
   validate245.errors = vErrors;
   return errors === 0;
 }
-function validate2542(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2541(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20569,22 +20453,22 @@ function validate2542(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2542.errors = vErrors;
-  return errors === 0;
-}
-function validate2541(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2542(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2542.errors : append(vErrors, validate2542.errors);
-    errors = vErrors.length;
-  }
   validate2541.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate2546;
+function validate2540(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2541(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2541.errors : append(vErrors, validate2541.errors);
+    errors = vErrors.length;
+  }
+  validate2540.errors = vErrors;
+  return errors === 0;
+}
+var checkRebuild = validate2545;
 var schema908 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate2547(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2546(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20882,21 +20766,21 @@ function validate2547(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2547.errors = vErrors;
-  return errors === 0;
-}
-function validate2546(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2547(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2547.errors : append(vErrors, validate2547.errors);
-    errors = vErrors.length;
-  }
   validate2546.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate2549;
-function validate2549(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2545(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2546(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2546.errors : append(vErrors, validate2546.errors);
+    errors = vErrors.length;
+  }
+  validate2545.errors = vErrors;
+  return errors === 0;
+}
+var checkRebuildId = validate2548;
+function validate2548(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -20906,11 +20790,11 @@ function validate2549(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2549.errors = vErrors;
+  validate2548.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate2550;
-function validate2550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate2549;
+function validate2549(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20936,7 +20820,7 @@ function validate2550(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2550.errors = vErrors;
+  validate2549.errors = vErrors;
   return errors === 0;
 }
 var checkRetryAfter = validate2348;
@@ -20954,9 +20838,9 @@ function validate2348(data, { instancePath = "", parentData, parentDataProperty,
   validate2348.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate2551;
+var checkRevision = validate2550;
 var schema849 = { "type": "object", "additionalProperties": false, "required": ["revision", "operation", "at", "actor", "_org", "plan"], "properties": { "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" }, "sources": { "$ref": "#/$defs/Sources" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
-function validate2552(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2551(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21176,21 +21060,21 @@ function validate2552(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2552.errors = vErrors;
-  return errors === 0;
-}
-function validate2551(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2552(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2552.errors : append(vErrors, validate2552.errors);
-    errors = vErrors.length;
-  }
   validate2551.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate2556;
-function validate2556(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2551(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2551.errors : append(vErrors, validate2551.errors);
+    errors = vErrors.length;
+  }
+  validate2550.errors = vErrors;
+  return errors === 0;
+}
+var checkRevisionNumber = validate2555;
+function validate2555(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -21204,11 +21088,11 @@ function validate2556(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2556.errors = vErrors;
+  validate2555.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionOperation = validate2557;
-function validate2557(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionOperation = validate2556;
+function validate2556(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -21217,10 +21101,10 @@ function validate2557(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "create" || data === "replace" || data === "patch" || data === "delete" || data === "repair")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema787.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2557.errors = vErrors;
+  validate2556.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate2558;
+var checkRevisionPage = validate2557;
 var schema785 = { "type": "object", "additionalProperties": false, "required": ["revision", "operation", "at", "actor", "_org"], "properties": { "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" }, "sources": { "$ref": "#/$defs/Sources" } } };
 function validate402(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -21395,7 +21279,7 @@ function validate402(data, { instancePath = "", parentData, parentDataProperty, 
   validate402.errors = vErrors;
   return errors === 0;
 }
-function validate2559(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21459,17 +21343,17 @@ function validate2559(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2559.errors = vErrors;
+  validate2558.errors = vErrors;
   return errors === 0;
 }
-function validate2558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2557(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2559(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2559.errors : append(vErrors, validate2559.errors);
+  if (!validate2558(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2558.errors : append(vErrors, validate2558.errors);
     errors = vErrors.length;
   }
-  validate2558.errors = vErrors;
+  validate2557.errors = vErrors;
   return errors === 0;
 }
 var checkSearchCacheStatus = validate2349;
@@ -21501,8 +21385,8 @@ function validate2350(data, { instancePath = "", parentData, parentDataProperty,
   validate2350.errors = vErrors;
   return errors === 0;
 }
-var checkSearchKeyPreview = validate2562;
-function validate2562(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchKeyPreview = validate2561;
+function validate2561(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21543,6 +21427,122 @@ function validate2562(data, { instancePath = "", parentData, parentDataProperty,
       let data2 = data.sample;
       if (data2 && typeof data2 == "object" && !Array.isArray(data2)) {} else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/sample", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2561.errors = vErrors;
+  return errors === 0;
+}
+var checkSearchKeyRequest = validate2562;
+function validate2562(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.name === undefined || !func5.call(data, "name")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" });
+    }
+    if (data.plans === undefined || !func5.call(data, "plans")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "plans" }, message: "must have required property '" + "plans" + "'" });
+    }
+    if (data.fields === undefined || !func5.call(data, "fields")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "fields" }, message: "must have required property '" + "fields" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "name" || key0 === "plans" || key0 === "fields" || key0 === "requestsPerAddress" || key0 === "expiresAt")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["name", "plans", "fields", "requestsPerAddress", "expiresAt"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.name !== undefined && func5.call(data, "name")) {
+      let data0 = data.name;
+      if (typeof data0 === "string") {
+        if (data0.length > 100 && func0(data0) > 100) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "maxLength", params: { limit: 100 }, message: "must NOT have more than 100 characters" });
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.plans !== undefined && func5.call(data, "plans")) {
+      let data1 = data.plans;
+      if (data1 && typeof data1 == "object" && !Array.isArray(data1)) {} else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/plans", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+    if (data.fields !== undefined && func5.call(data, "fields")) {
+      let data2 = data.fields;
+      const _errs10 = errors;
+      let valid2 = true;
+      const _errs11 = errors;
+      if (Array.isArray(data2)) {
+        if (data2.length < 201) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs11 === errors;
+      errors = _errs10;
+      if (vErrors !== null) {
+        if (_errs10) {
+          vErrors.length = _errs10;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs12 = errors;
+        if (Array.isArray(data2)) {
+          const len0 = data2.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            let data3 = data2[i0];
+            if (typeof data3 === "string") {
+              if (data3.length > 200 && func0(data3) > 200) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "maxLength", params: { limit: 200 }, message: "must NOT have more than 200 characters" });
+              }
+            } else {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
+            }
+          }
+        }
+        var _valid0 = _errs12 === errors;
+        valid2 = _valid0;
+      }
+      if (!valid2) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data2)) {
+        if (data2.length > 200) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields", keyword: "maxItems", params: { limit: 200 }, message: "must NOT have more than 200 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.requestsPerAddress !== undefined && func5.call(data, "requestsPerAddress")) {
+      let data4 = data.requestsPerAddress;
+      if (!(typeof data4 == "number" && (!(data4 % 1) && !isNaN(data4)) && isFinite(data4))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/requestsPerAddress", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data4 == "number" && isFinite(data4)) {
+        if (data4 > 1e9 || isNaN(data4)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/requestsPerAddress", keyword: "maximum", params: { comparison: "<=", limit: 1e9 }, message: "must be <= 1000000000" });
+        }
+        if (data4 < 1 || isNaN(data4)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/requestsPerAddress", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
+        }
+      }
+    }
+    if (data.expiresAt !== undefined && func5.call(data, "expiresAt")) {
+      let data5 = data.expiresAt;
+      if (typeof data5 === "string") {
+        if (!formats2.validate(data5)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/expiresAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/expiresAt", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
     }
   } else {
@@ -35509,7 +35509,6 @@ var checkMergePatch2 = /* @__PURE__ */ listFaults(checkMergePatch, patternWords)
 var checkMetrics2 = /* @__PURE__ */ listFaults(checkMetrics, patternWords);
 var checkMisfits2 = /* @__PURE__ */ listFaults(checkMisfits, patternWords);
 var checkMonthlyPrice2 = /* @__PURE__ */ listFaults(checkMonthlyPrice, patternWords);
-var checkNewSearchKey2 = /* @__PURE__ */ listFaults(checkNewSearchKey, patternWords);
 var checkNextLink2 = /* @__PURE__ */ listFaults(checkNextLink, patternWords);
 var checkObjectId2 = /* @__PURE__ */ listFaults(checkObjectId, patternWords);
 var checkOpenedSnapshot2 = /* @__PURE__ */ listFaults(checkOpenedSnapshot, patternWords);
@@ -35546,6 +35545,7 @@ var checkRevisionPage2 = /* @__PURE__ */ listFaults(checkRevisionPage, patternWo
 var checkSearchCacheStatus2 = /* @__PURE__ */ listFaults(checkSearchCacheStatus, patternWords);
 var checkSearchKeyId2 = /* @__PURE__ */ listFaults(checkSearchKeyId, patternWords);
 var checkSearchKeyPreview2 = /* @__PURE__ */ listFaults(checkSearchKeyPreview, patternWords);
+var checkSearchKeyRequest2 = /* @__PURE__ */ listFaults(checkSearchKeyRequest, patternWords);
 var checkSearchKeys2 = /* @__PURE__ */ listFaults(checkSearchKeys, patternWords);
 var checkSearchRequest2 = /* @__PURE__ */ listFaults(checkSearchRequest, patternWords);
 var checkSearchResult2 = /* @__PURE__ */ listFaults(checkSearchResult, patternWords);
@@ -35656,7 +35656,6 @@ export {
   checkMetrics2 as checkMetrics,
   checkMisfits2 as checkMisfits,
   checkMonthlyPrice2 as checkMonthlyPrice,
-  checkNewSearchKey2 as checkNewSearchKey,
   checkNextLink2 as checkNextLink,
   checkObjectId2 as checkObjectId,
   checkOpenedSnapshot2 as checkOpenedSnapshot,
@@ -35693,6 +35692,7 @@ export {
   checkSearchCacheStatus2 as checkSearchCacheStatus,
   checkSearchKeyId2 as checkSearchKeyId,
   checkSearchKeyPreview2 as checkSearchKeyPreview,
+  checkSearchKeyRequest2 as checkSearchKeyRequest,
   checkSearchKeys2 as checkSearchKeys,
   checkSearchRequest2 as checkSearchRequest,
   checkSearchResult2 as checkSearchResult,

@@ -3,7 +3,7 @@ import { client, type Schemas, take } from '../../api.ts';
 import { toFieldTypes } from './fields.ts';
 
 export type SearchKey = Schemas['SearchKey'];
-export type NewKey = Schemas['NewSearchKey'];
+export type NewKey = Schemas['SearchKeyRequest'];
 export type CreatedKey = Schemas['CreatedSearchKey'];
 export type KeyPreview = Schemas['SearchKeyPreview'];
 
