@@ -12,12 +12,24 @@ const toSheet = (cell) =>
   toCsv(['plan', 'planYear', 'planType', 'deductible', 'custom x (json)']) +
   toCsv(['P', '2027', 'PPO', '900', cell]);
 
+const omitEmptyLists = (custom) =>
+  Object.fromEntries(Object.entries(custom).filter(([, value]) => canonical(value) !== '[]'));
+
+test('a blank cell keeps an empty list, which looks the same, unless its column has JSON', async () => {
+  const stored = [toPlan({ x: [] })];
+  const edit = async (type) =>
+    (await convertCatalog(toSheet('').replace('(json)', type), {}, stored, true, true)).plans[0].custom?.x;
+  expect(await edit('(list)')).toEqual([]);
+  expect(await edit('(json)')).toBeUndefined();
+});
+
 test.each(['csv', 'xlsx'])(
   'an export as %s carries random structures into other stored ones',
   async (kind) => {
     const pairs = fc.array(fc.tuple(randomCustoms, randomCustoms), { minLength: 1, maxLength: 4 });
     const property = fc.asyncProperty(pairs, async (all) => {
-      const [stored, edited] = [0, 1].map((side) => all.map((pair, at) => toPlan(pair[side][0], `P${at}`)));
+      const stored = all.map(([[custom]], at) => toPlan(omitEmptyLists(custom), `P${at}`));
+      const edited = all.map(([, [custom]], at) => toPlan(custom, `P${at}`));
       const file = await exportCatalog(edited, kind);
       const again = await convertCatalog(file, {}, edited, true);
       expect({ plans: canonical(again.plans), said: again.said }).toEqual({
