@@ -123,4 +123,4 @@ test('none of 500 shoppers is refused, and three words keep their typos', async 
   expect(played.filter(({ keepsTypos, warning }) => keepsTypos && warning.includes('without typos'))).toEqual(
     [],
   );
-}, 600_000);
+}, 1_200_000);

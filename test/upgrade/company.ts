@@ -27,7 +27,7 @@ const searchWith = (base: string, secret: string) =>
 
 /** Runs today's `import` or `sync` on a text, as a dry run, and by an account that has written nothing. */
 async function preview(base: string, command: string[], name: string, text: string) {
-  // A failed import writes a report next to its file.
+  // A failed import writes a report next to its file. Concurrent tests cannot use `makeFolder`, which adds a hook.
   const folder = mkdtempSync(join(tmpdir(), 'planbase-test-'));
   using _ = { [Symbol.dispose]: () => rmSync(folder, { recursive: true }) };
   const file = join(folder, basename(name));
