@@ -1,7 +1,7 @@
 asyncapi: 3.1.0
 info:
   title: Planbase announcements
-  version: 2.0.0
+  version: 2.1.0
   description: >-
     Messages from the relay to the search consumers, announcing changes to plans. They carry IDs and revisions, but no
     documents. Messages may be lost, duplicated, delayed, or reordered. A plan stays pending in Redis until it is indexed,
