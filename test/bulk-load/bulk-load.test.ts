@@ -15,6 +15,8 @@ const many = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 100_000 : 50_000;
 const maxGrowthMiB = 100;
 /** Once the cache is full. The text of the further plans has about four times as much. */
 const maxHeapGrowthMiB = 5;
+/** An export without marks lists the IDs first. A plan's text has ten times as much. */
+const maxListMiB = (many * 100) / 2 ** 20;
 
 // A separate Redis, so that 800 000 documents are not indexed.
 const redis = await startRedis();
@@ -104,8 +106,10 @@ test(`imports and exports ${many} plans with little memory`, async () => {
 
   expect(all.count).toBe(many);
   expect(found).toEqual(all);
-  for (const { heapMiB, residentMiB } of [warmed, imported, exportBegun, exportAdvanced]) {
+  for (const { heapMiB } of [warmed, imported])
     expect(heapMiB - afterward.heapMiB).toBeLessThan(maxHeapGrowthMiB);
+  for (const { heapMiB } of [exportBegun, exportAdvanced])
+    expect(heapMiB - afterward.heapMiB).toBeLessThan(maxHeapGrowthMiB + maxListMiB);
+  for (const { residentMiB } of [warmed, imported, exportBegun, exportAdvanced])
     expect(residentMiB - fresh.residentMiB).toBeLessThan(maxGrowthMiB);
-  }
 });

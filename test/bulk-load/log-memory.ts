@@ -2,7 +2,12 @@
 import { heapStats } from 'bun:jsc';
 import { writeSync } from 'node:fs';
 
-process.on('SIGUSR2', () => {
+process.on('SIGUSR2', async () => {
+  // The allocator returns the freed pages to the system only a moment after a collection, up to 40 MiB of them.
+  for (let round = 0; round < 3; round++) {
+    Bun.gc(true);
+    await Bun.sleep(500);
+  }
   Bun.gc(true);
   const [heapMiB, residentMiB] = [heapStats().heapSize, process.memoryUsage.rss()].map(
     (bytes) => bytes / 2 ** 20,
