@@ -29,6 +29,13 @@ function makeMarket(org: string, random: Random) {
   return { files: writeMarket(plans, { areas: { 48201: 10 } }), filed };
 }
 
+/** A staff member's deletion is an edit, so only `--overwrite` creates the plan again. */
+const staysDeleted = ({ state, changeSets }: Org, id: string) =>
+  !state.has(id) &&
+  changeSets
+    .filter((set) => set.id.startsWith('transaction-'))
+    .some(({ writes }) => writes.some((write) => write.id === id && write.after === undefined));
+
 export async function importMarket(org: Org) {
   const make = () => ({
     ...makeMarket(org.name, org.random),
@@ -53,6 +60,7 @@ export async function importMarket(org: Org) {
     const hasRates = readPremium(org.state.get(id)?.plan) === premium;
     if (code === 0)
       check(org, 'stored', hasRates && (isProtected(id) || readDeductible(org.state, id) === deductible), id);
-    if (org.store.damagedUpTo < 0 || options.includes('--overwrite')) check(org, 'willing', hasRates, id);
+    if (options.includes('--overwrite') || (org.store.damagedUpTo < 0 && !staysDeleted(org, id)))
+      check(org, 'willing', hasRates, id);
   }
 }
