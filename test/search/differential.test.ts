@@ -135,7 +135,7 @@ function randomRequest(random: Random): SearchRequest {
   return hasMisplacedPart(request) ? randomRequest(random) : request;
 }
 
-/** The API refuses such a search. `contract-searches.test.ts` checks that it does so rightly. */
+/** The API refuses such a search. `contract-searches.ci.test.ts` checks that it does so rightly. */
 function hasMisplacedPart(request): boolean {
   const compilation = new Compilation({ all: true });
   compileSearch(compilation, request, 1_000, true);

@@ -1,4 +1,4 @@
-/** Searches in the objects and lists of objects in `custom`. `plain-structure.test.ts` compares random ones. */
+/** Searches in the objects and lists of objects in `custom`. `plain-structure.ci.test.ts` compares random ones. */
 import { describe, expect, test } from 'bun:test';
 import { openElastic } from '../plan-search/requests.ts';
 import { call } from '../support/planbase.ts';

@@ -17,5 +17,6 @@ test('without quotes, types, import rules, unit tests, the main job, and stored 
     // The import rules keep the generator apart from all that quotes can change.
     .filter((file) => !file.startsWith('generator/'));
   const mainJob = ['examples', 'seed-queries', 'verify.ci'].map((name) => `test/main-job/${name}.test.ts`);
-  await expectTestsPass(copy, ['types', 'arrows', ...unitTests, ...mainJob, 'test/upgrade/markets.test.ts']);
+  const markets = 'test/upgrade/markets.ci.test.ts';
+  await expectTestsPass(copy, ['types', 'arrows', ...unitTests, ...mainJob, markets]);
 });
